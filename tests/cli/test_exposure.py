@@ -1,4 +1,4 @@
-"""The question "Which of these does the internet reach?", and the lines that are suggested."""
+"""The questions about what the internet reaches, and the lines that are suggested."""
 
 import os
 import pty
@@ -19,7 +19,6 @@ from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, LAN_ONLY, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
-from tests.model.reach.test_controllers import ingress_class
 from tests.real.servers.ports import free_port
 from tests.real.servers.process import wait_until
 
@@ -28,7 +27,7 @@ BLOG = (
     service("blog/blog"),
     ingress("traefik", "", place="blog/blog", hosts={"blog.example.org": "blog"}),
 )
-HIDDEN = (TUNNEL, TRAEFIK, ingress_route(), *BLOG)
+HIDDEN = (TUNNEL, TRAEFIK, ingress("traefik", ""), *BLOG)
 
 
 def zones(facts):
@@ -37,30 +36,45 @@ def zones(facts):
 
 def answer(facts, *lines):
     typed = iter(lines)
-    return state_exposure(facts, ask_exposure(facts, lambda *_: next(typed)))
+    stated = ask_exposure(facts, lambda *_: next(typed))
+    assert list(typed) == []
+    return state_exposure(facts, stated)
 
 
 @pytest.mark.parametrize(
-    ("line", "expected"),
+    ("lines", "expected"),
     [
-        ("2", ["network", "internet"]),
-        ("1-2", ["internet", "internet"]),
-        ("'*.example.org',", ["internet", "network"]),
-        ("entrypoint/websecure", ["internet", "internet"]),
-        ("All", ["internet", "internet"]),
-        ("none", ["network", "network"]),
-        (" ", ["unknown", "unknown"]),
+        (["no", "1"], ["network", "internet"]),
+        (["1", "1"], ["internet", "internet"]),
+        (["'*.example.org',", "n"], ["internet", "network"]),
+        (["entrypoint/websecure"], ["internet", "internet"]),
+        (["All"], ["internet", "internet"]),
+        (["none", "No"], ["network", "network"]),
+        ([" ", ""], ["unknown", "unknown"]),
     ],
 )
 @pytest.mark.parametrize("controller", [[TRAEFIK], []], ids=["address", "no address"])
-def test_one_answer_settles_every_route(line, expected, controller):
-    assert zones(answer(cluster(TUNNEL, *controller, ingress_route(), *BLOG), line)) == expected
+def test_the_answers_settle_every_route_of_a_shared_port(lines, expected, controller):
+    assert zones(answer(cluster(TUNNEL, *controller, ingress_route(), *BLOG), *lines)) == expected
+
+
+ZONE_BY_ANSWER = {"yes": "internet", "no": "network", "": "unknown"}
+
+
+@pytest.mark.parametrize("second", ZONE_BY_ANSWER)
+@pytest.mark.parametrize("first", ZONE_BY_ANSWER)
+@pytest.mark.parametrize("tunnel", [[TUNNEL], []], ids=["tunnel", "no address"])
+def test_each_class_is_asked_about_once_and_a_skipped_one_stays_unknown(tunnel, first, second):
+    of_blog = ingress("caddy", "10.0.0.9" if tunnel else "", place="blog/blog", hosts={"blog.example.org": "blog"})
+    of_shop = ingress("nginx", HOME if tunnel else "", hosts={HOST: "shop", f"api.{HOST}": "shop"})
+    facts = cluster(*tunnel, *BLOG[:2], of_blog, of_shop)
+    assert zones(answer(facts, first, second)) == [ZONE_BY_ANSWER[first], ZONE_BY_ANSWER[second]]
 
 
 @pytest.mark.parametrize("mistake", ["0", "9", "2-1"])
 def test_a_number_outside_the_list_is_asked_again(mistake, capsys):
     assert shop(answer(cluster(*HIDDEN), mistake, "2")).zone == "internet"
-    assert f"{mistake} isn't in the list. Choose from 1 to 4" in capsys.readouterr().err
+    assert f"{mistake} isn't in the list. Choose from 1 to 2" in capsys.readouterr().err
 
 
 def test_the_rest_never_includes_what_a_tunnel_reaches():
@@ -70,7 +84,7 @@ def test_the_rest_never_includes_what_a_tunnel_reaches():
 
 
 def test_an_answer_with_one_host_leaves_its_port_open_under_every_name():
-    stated = answer(cluster(TUNNEL, ingress_route(), *BLOG), HOST).exposure
+    stated = answer(cluster(TUNNEL, ingress_route(), *BLOG), "no", HOST).exposure
     assert stated.network == ("blog.example.org",)
 
 
@@ -87,7 +101,7 @@ def test_a_host_that_the_tunnel_leaves_out_is_suggested_without_its_entrance():
     rules = [{"hostname": "blog.example.org", "service": "https://traefik.traefik"}]
     assert (
         shop(cluster(ingress("traefik", ""), *BLOG, rules=rules)).exposure.setting
-        == f'exposure: {{network: ["{HOST}"]}}'
+        == f'exposure: {{unknown: ["{HOST}"]}}'
     )
 
 
@@ -111,18 +125,14 @@ def test_doctor_first_offers_to_ask_the_tunnel(can_ask):
     ],
     ids=["tailnet", "local host", "subdomain", "class", "load balancer", "tailnet host", "middleware", "annotation"],
 )
-def test_no_suggested_line_makes_public_what_looks_private(private):
+def test_no_line_from_doctor_or_a_page_changes_a_zone_if_it_is_pasted(private):
     objects = (TUNNEL, TRAEFIK, LAN_ONLY, *BLOG, private)
-    for application in applications(cluster(*objects)):
-        stated = yaml.safe_load(application.exposure.setting)["exposure"]
-        assert stated["internet"] == ["blog.example.org"]
-        assert shop(cluster(*objects, **stated)).zone == "network"
-
-
-def test_no_line_on_a_page_makes_another_route_private():
-    for application in applications(cluster(*HIDDEN)):
-        stated = yaml.safe_load(application.exposure.setting)["exposure"]
-        assert zones(cluster(*HIDDEN, **stated)) == ["internet", "internet"]
+    facts = cluster(*objects)
+    (finding,) = examine_exposure(facts, "")
+    on_pages = {application.exposure.setting for application in applications(facts)}
+    for line in {finding.text.splitlines()[-1], *on_pages}:
+        pasted = cluster(*objects, **yaml.safe_load(line)["exposure"])
+        assert {application.zone for application in applications(pasted)} == {"unknown"}
 
 
 @pytest.mark.slow
@@ -144,7 +154,7 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
             said = b""
             while b"Internet: " not in said:
                 said += os.read(terminal, 4096)
-            assert said.index(b"Open ") < said.index(b"Which of these does the internet reach?")
+            assert said.index(b"Open ") < said.index(b"Does the internet reach")
             assert "2 have a route or an open port." in read_home()
             os.write(terminal, b"2\n")
             wait_until(lambda: "The internet reaches 1." in read_home(), "the page shows the answer")
@@ -161,25 +171,3 @@ def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens(addre
     (finding,) = examine_exposure(cluster(ingress("nginx", address, hosts={HOST: "shop", "shop.lan": "shop"})), "")
     assert "A forwarded port would also open shop.lan." in finding.text
     assert "class/nginx" in finding.text.splitlines()[-1]
-
-
-@pytest.mark.parametrize(("public_host", "zone"), [("blog.example.org", "network"), ("wiki.example.org", "internet")])
-def test_only_its_own_public_host_makes_an_internal_class_seem_public(public_host, zone):
-    objects = (
-        ingress_class("nginx"),
-        ingress_class("internal"),
-        balancer("nginx/ingress-nginx", HOME, ports={"http": 80}),
-        ingress("nginx", HOME, place="shop/blog", hosts={"blog.example.org": "shop"}),
-        ingress("internal", "", hosts={"wiki.example.org": "shop", "blog.example.org": "shop"}),
-        deployment("vault/vault"),
-        service("vault/vault"),
-        ingress("internal", "", place="vault/vault", hosts={"vault.example.org": "vault"}),
-    )
-    (finding,) = examine_exposure(cluster(*objects, internet=(public_host,)), "")
-    assert "class/internal" in yaml.safe_load(finding.text.splitlines()[-1])["exposure"][zone]
-
-
-def test_a_host_with_an_allow_list_on_only_one_path_may_be_public():
-    admin = ingress_route("lan", match=f"Host(`{HOST}`) && PathPrefix(`/admin`)")
-    (finding,) = examine_exposure(cluster(TUNNEL, TRAEFIK, LAN_ONLY, admin, ingress("traefik", HOME)), "")
-    assert HOST in finding.text.splitlines()[-1]

@@ -17,10 +17,11 @@ from kubefolio.cli.deploy.online import find_pages_url
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.files import tried_file, write_whole
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import write_snapshot
-from tests.cli.test_exposure import HIDDEN
+from tests.cli.test_exposure import BLOG, HIDDEN
 from tests.model.manifests import thing
-from tests.model.reach import HOST, cluster
+from tests.model.reach import HOST, cluster, ingress
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -126,6 +127,16 @@ def test_what_was_skipped_is_named_and_can_be_answered_later(site):
         assert Path(path).read_text("utf-8").count("# stays") == before.count("# stays")
 
 
+@pytest.mark.parametrize("site", ["new", "block", "tables"])
+def test_only_a_skipped_class_is_asked_about_again(site):
+    write(SITES[site])
+    write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
+    run("init", ".", "--name", "Ann", answers=["../two.json", "yes", "", "lab.example.org"])
+    said = run("init", answers=["no"])
+    assert re.findall(r"through (\S+)\?", said) == ["class/traefik"]
+    assert load_settings(CONFIG).exposure == StatedExposure(("class/nginx",), ("class/traefik",))
+
+
 def test_the_site_in_this_folder_answers_nothing_for_a_new_one():
     write({"mkdocs.yml": "plugins: [kubefolio: {exposure: {internet: ['*.example.com', '*.example.org']}}]"})
     run("init", "../mine", "--name", "Ann", answers=["../my home.json", "2", ""])
@@ -149,7 +160,9 @@ def test_the_line_that_doctor_prints_can_be_pasted(site):
     below, name, line = re.search(r"put this line (?:right )?below (\S+) in (\S+):\n +(.*)", run("doctor")).groups()
     heading, indent = (below, "") if name.endswith(".toml") else (f"- {below}:", " " * 6)
     write({name: Path(name).read_text("utf-8").replace(heading, f"{heading}\n{indent}{line}")})
-    assert load_settings(CONFIG).exposure.internet
+    assert load_settings(CONFIG).exposure == StatedExposure(unknown=("class/traefik",))
+    run("init", answers=["2", ""])
+    assert load_settings(CONFIG).exposure == StatedExposure(internet=(HOST,))
     assert "put this line" not in run("doctor")
 
 

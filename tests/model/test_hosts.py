@@ -200,7 +200,7 @@ def test_other_kinds_of_routes_give_a_host_but_no_exposure(declare, manifest):
     assert list_hosts(known) == {"notes": "a", "wiki": ""}
     assert known[0].zone == "unknown"
     if manifest["kind"] not in {kind.name for kind in KINDS}:  # else its proxy is known, and is suggested instead
-        assert known[0].exposure.setting == f'exposure: {{internet: ["{HOST}"]}}'
+        assert known[0].exposure.setting == f'exposure: {{unknown: ["{HOST}"]}}'
 
 
 def test_the_owner_states_who_reaches_another_kind_of_route(declare):

@@ -24,7 +24,7 @@ PROMPT = r"ended with (\d+)\$ $"
 ANSWERS = {
     r"Read from +$": ["../home.json\n"],
     r"Your name +$": ["Ann Example\n"],
-    r"Internet +$": ["2\n"],
+    r"Internet +$": ["yes\n"],
     r"Address +$": ["ann.example.org\n"],
     r"(Run it now|stack to \S+)\? \[Y/n\]: $": ["\n"],
     r"repository too\? \[y/N\]: $": ["\n"],

@@ -48,7 +48,10 @@ def list_origins(folder: Path, about: str) -> dict[str, Any]:
 
 def to_option(exposure: StatedExposure) -> dict[str, list[str]]:
     """Return the owner's answer as the `exposure` option."""
-    return {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
+    option = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
+    if exposure.unknown:
+        option["unknown"] = list(exposure.unknown)
+    return option
 
 
 def describe_edit(edit: Edit) -> Finding:

@@ -656,6 +656,7 @@ OLD_METHODS = {
     "measures.availability.objective": {"Objective": "measures.availability.summaries.SummaryQueries"},
     "model.failure.daemons": {"StorageDaemons": "compat.unused.DaemonMethods"},
     "model.failure.losses": {"Loss": "compat.unused.LossMethods"},
+    "model.reach.routes": {"RouteJudge": "compat.unused.RouteJudgeMethods"},
     "pipeline.content": {"Content": "compat.results._ResultMethods"},
     "pipeline.own_pages.application_names": {"ApplicationNames": "compat.lookups.ApplicationNamesMethods"},
     "pipeline.own_pages.cross_links": {"CrossLinks": "compat.results._LinkMethods"},

@@ -17,8 +17,10 @@ if TYPE_CHECKING:
     from kubefolio.facts.routing import Branch
     from kubefolio.facts.scheduling import Fate
     from kubefolio.facts.workloads import Pod
+    from kubefolio.integrations.shared.entrances import Attachment, Guard
     from kubefolio.integrations.shared.placement import DaemonGroup
     from kubefolio.model.application_type import Application
+    from kubefolio.model.reach.wiring import Wiring
     from kubefolio.privacy.findings import Finding, Hit
 
 
@@ -54,6 +56,24 @@ class DaemonMethods:
         """Yield the pods of the storage daemons that are ready."""
         for _, ready in self.groups:
             yield from ready
+
+
+class RouteJudgeMethods:
+    """Lends its method to `RouteJudge`."""
+
+    _wiring: Wiring
+    _list_guards: Callable[[Attachment], list[Guard]]
+
+    def list_restricted_hosts(self) -> set[str]:
+        """Return the hosts on which every rule with a backend admits only private addresses."""
+        restricted = set[str]()
+        unrestricted = set[str]()
+        for attachment in self._wiring.attachments:
+            if any(guard.clients == "private" for guard in self._list_guards(attachment)):
+                restricted.update(attachment.rule.hosts)
+            elif attachment.rule.backends:
+                unrestricted.update(attachment.rule.hosts)
+        return restricted - unrestricted
 
 
 class LossMethods:

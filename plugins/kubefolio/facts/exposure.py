@@ -14,6 +14,8 @@ home's or a company's; nobody can tell; only what runs inside the cluster."""
 ZONES: tuple[Zone, ...] = get_args(Zone)
 
 EntranceKind = Literal["", "gateway", "class", "entrypoint", "router", "service", "tunnel", "tailnet", "nodes"]
+GATEWAY_KINDS: tuple[EntranceKind, ...] = ("gateway", "class", "entrypoint", "router")
+"""The entrances that serve routes."""
 Clients = Literal["any", "private", "listed"]
 """Whom an allow list admits: everybody, only private address ranges, or some public ones too."""
 
@@ -79,10 +81,12 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     """All that tunnels and port forwarding open to the internet: `gateway/NAME`, `class/NAME` or `*.example.com`."""
     network: Private[tuple[str, ...]] = ()
     """What only your private network reaches, in the same forms."""
+    unknown: Private[tuple[str, ...]] = ()
+    """What you haven't sorted into the other lists yet. Being left out of `internet` doesn't make it private."""
 
     def __post_init__(self) -> None:
         """Refuse entries that can match nothing."""
-        for entry in (*(self.internet or ()), *self.network):
+        for entry in (*(self.internet or ()), *self.network, *self.unknown):
             if not is_entry(entry):
                 forms = "gateway/NAME, class/NAME, service/NAMESPACE/NAME or *.example.com"
                 raise ValueError(f"{entry[:80]!r} is neither an entrance nor a host. Write it as {forms}")

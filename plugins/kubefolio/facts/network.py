@@ -125,6 +125,8 @@ class Gateway(Tracked, frozen=True):
     dns_targets: Private[tuple[Untrusted, ...]] = ()
     labels: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
     uses: Private[tuple[ConfigUse, ...] | None] = None
+    dns_names: Private[tuple[Untrusted, ...]] = ()
+    """The hosts that it asks external-dns to point at its Service."""
 
     @property
     def is_waypoint(self) -> bool:

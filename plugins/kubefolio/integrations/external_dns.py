@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.integrations.shared.addresses import split_list
+from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, split_list, zone_of
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import Kind
 from kubefolio.integrations.shared.decode import Text, Wire, convert
@@ -37,6 +37,9 @@ SERVICE_NAMES = convert(
     *(f"metadata.annotations[{key}]" for key in _CONTROLLERS + _HOSTNAMES),
     types=[str] * (1 + len(_CONTROLLERS + _HOSTNAMES)),
 )
+GATEWAY_NAMES = convert(
+    split_list, *(f"spec.infrastructure.annotations[{key}]" for key in _HOSTNAMES), types=[str] * len(_HOSTNAMES)
+)
 
 
 class _EndpointWire(Wire):
@@ -64,6 +67,22 @@ def resolve(facts: FactSet, names: Iterable[str]) -> set[str]:
             reached.add(name)
             waiting += records.get(name.lower(), ())
     return reached
+
+
+def is_explained(facts: FactSet, target: str) -> bool:
+    """Return whether it's known where a DNS target leads: by its form, or by a record that the cluster asks for."""
+    name = target.lower()
+    return zone_of(name) != "unknown" or name.endswith(LOCAL_DOMAINS) or name in _list_own_names(facts)
+
+
+@once
+def _list_own_names(facts: FactSet) -> set[str]:
+    names = set(_index_records(facts))
+    for service in seen(facts.services):
+        names.update(service.dns_names)
+    for gateway in seen(facts.gateways):
+        names.update(gateway.dns_names)
+    return {name.rstrip(".").lower() for name in names}
 
 
 @once

@@ -294,6 +294,7 @@ INTEGRATION = Integration(
                 types=[list[str], *[str] * len(ADDRESS_ANNOTATIONS)],
             ),
             dns_targets=external_dns.TARGETS,
+            dns_names=external_dns.GATEWAY_NAMES,
             labels=LABELS,
         ),
         Kind(

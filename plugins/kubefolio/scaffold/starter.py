@@ -95,8 +95,8 @@ def build_starter(answers: Answers) -> dict[str, str]:
 
 def _write_exposure(stated: StatedExposure | None) -> str:
     if stated is None:
-        return f"# {format_option(['gateway/external', '*.example.com'])}"
-    return format_option(stated.internet, stated.network)
+        return "# To answer, type: kubefolio init"
+    return format_option(stated.internet, stated.network, stated.unknown)
 
 
 def is_fork(folder: Path) -> bool:

@@ -30,7 +30,7 @@ def repository(tmp_path, of_shop, of_blog, *others, **charts):
 
 
 def answer(facts, line):
-    typed = iter([line])
+    typed = iter([line, "no"])
     return state_exposure(facts, ask_exposure(facts, lambda *_: next(typed)))
 
 

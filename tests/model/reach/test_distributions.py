@@ -130,7 +130,8 @@ def test_a_doubt_survives_redaction_and_doctors_line_settles_it(name):
     assert shop(public(facts, names=OPEN)).zone == "unknown"
     (finding,) = examine_exposure(facts, "")
     stated = yaml.safe_load(finding.text.splitlines()[-1])["exposure"]
-    assert isinstance(shop(cluster(*objects, **stated)).exposure, Stated)
+    assert shop(cluster(*objects, **stated)).zone == "unknown"
+    assert isinstance(shop(cluster(*objects, internet=stated["unknown"])).exposure, Stated)
 
 
 @pytest.mark.parametrize(
@@ -178,7 +179,7 @@ def test_a_binding_that_the_controller_made_changes_nothing(generated, objects):
 
 
 def test_the_owner_states_a_bound_service():
-    assert shop(cluster(binding())).exposure.setting == 'exposure: {internet: ["service/shop/shop"]}'
+    assert shop(cluster(binding())).exposure.setting == 'exposure: {unknown: ["service/shop/shop"]}'
     assert shop(cluster(binding(), internet=["service/shop/shop"])).zone == "internet"
 
 

@@ -30,64 +30,45 @@ def blog(class_name, address=""):
     return ingress(class_name, address, place="blog/blog", hosts={BLOG: "blog"})
 
 
-def with_hosts(count):
-    return ingress("nginx", HOME, hosts={f"{number}.example.com": "shop" for number in range(count)})
-
-
 CASES = {
-    "class without an address": ({"internet": ["class/nginx"]}, [ingress("nginx", "")], {}),
-    "no class": ({"internet": ["class/default"]}, [ingress("", "")], {}),
-    "class with a private name": ({"network": ["class/internal"]}, [ingress("internal", "")], {}),
-    "private name, and a private neighbour": (
-        {"network": ["class/lan"]},
-        [ingress("lan", ""), blog("lan", HOME)],
-        {},
-    ),
-    "private name, but a public neighbour": (
-        {"internet": ["class/lan"]},
-        [ingress("lan", ""), blog("lan", PUBLIC)],
-        {},
-    ),
+    "class without an address": (["class/nginx"], [ingress("nginx", "")], ()),
+    "no class": (["class/default"], [ingress("", "")], ()),
+    "class with a private name": (["class/internal"], [ingress("internal", "")], ()),
+    "private neighbour": (["class/lan"], [ingress("lan", ""), blog("lan", HOME)], ()),
+    "public neighbour": (["class/lan"], [ingress("lan", ""), blog("lan", PUBLIC)], ()),
     "Gateway that may be forwarded": (
-        {"internet": ["gateway/edge/public", "class/nginx"]},
+        ["class/nginx", "gateway/edge/public"],
         [ingress("nginx", ""), gateway(address=HOME, name="public"), route(name="public")],
-        {},
+        (),
     ),
-    "hidden tunnel": ({"internet": [HOST]}, [TUNNEL, TRAEFIK, ingress_route()], {}),
+    "hidden tunnel": (["entrypoint/websecure"], [TUNNEL, TRAEFIK, ingress_route()], ()),
     "hidden tunnel, and another's route": (
-        {"internet": [BLOG, HOST]},
-        [TUNNEL, ingress("nginx", HOME), blog("nginx", HOME)],
-        {},
+        ["class/caddy", "class/nginx"],
+        [TUNNEL, ingress("nginx", HOME), blog("caddy", HOME)],
+        (),
     ),
-    "hidden tunnel, and eight hosts": (
-        {"internet": [f"{number}.example.com" for number in range(8)]},
-        [TUNNEL, with_hosts(8)],
-        {},
-    ),
-    "hidden tunnel, and nine hosts": ({"internet": ["class/nginx"]}, [TUNNEL, with_hosts(9)], {}),
-    "hidden tunnel, and no route": ({"internet": ["service/NAMESPACE/NAME"]}, [TUNNEL], {}),
+    "hidden tunnel, and no route": (["service/NAMESPACE/NAME"], [TUNNEL], ()),
     "hidden tunnel, and a node port": (
-        {"internet": ["service/NAMESPACE/NAME"]},
+        ["service/shop/open"],
         [TUNNEL, service("shop/open", to="shop", type="NodePort")],
-        {},
+        (),
     ),
-    "tunnel for another host": (
-        {"network": [HOST]},
-        [ingress("traefik", ""), blog("traefik")],
-        {"rules": TO_BLOG},
-    ),
-    "what the owner stated stays": (
-        {"internet": [BLOG, "class/nginx"], "network": ["nodes"]},
-        [ingress("nginx", ""), blog("caddy")],
-        {"internet": [BLOG], "network": ["nodes"]},
-    ),
+    "tunnel for another host": ([HOST], [ingress("traefik", ""), blog("traefik")], TO_BLOG),
 }
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_the_suggested_line_closes_only_what_is_shown_or_named_as_private(name):
-    expected, objects, options = CASES[name]
-    assert yaml.safe_load(shop(cluster(*objects, **options)).exposure.setting) == {"exposure": expected}
+def test_the_suggested_line_names_what_is_open_to_question_and_states_nothing(name):
+    expected, objects, rules = CASES[name]
+    before = shop(cluster(*objects, rules=rules)).exposure
+    assert yaml.safe_load(before.setting) == {"exposure": {"unknown": expected}}
+    assert shop(cluster(*objects, rules=rules, unknown=expected)).exposure == before
+
+
+def test_the_suggested_line_keeps_what_the_owner_stated():
+    stated = {"internet": [BLOG], "network": ["nodes"]}
+    line = shop(cluster(ingress("nginx", ""), blog("caddy"), **stated)).exposure.setting
+    assert yaml.safe_load(line)["exposure"] == stated | {"unknown": ["class/nginx"]}
 
 
 @pytest.mark.parametrize(

@@ -107,10 +107,12 @@ def test_an_entry_without_a_kind_is_refused(tmp_path):
 
 
 @pytest.mark.parametrize("objects", [[TUNNEL, *BEHIND_TRAEFIK], [ingress("", "")], [TUNNEL, ingress("nginx", "")]])
-def test_the_line_that_doctor_prints_settles_everything(objects, tmp_path):
+@pytest.mark.parametrize("sorted_as", ["internet:", "internet: [], network:"])
+def test_the_line_that_doctor_prints_settles_everything_once_it_is_sorted(objects, sorted_as, tmp_path):
     facts = cluster(*objects)
     (finding,) = examine_exposure(facts, "")
-    settled = state_exposure(facts, parse_settings(yaml.safe_load(finding.text.splitlines()[-1]), tmp_path).exposure)
+    line = finding.text.splitlines()[-1].replace("unknown:", sorted_as)
+    settled = state_exposure(facts, parse_settings(yaml.safe_load(line), tmp_path).exposure)
     assert isinstance(shop(settled).exposure, Stated)
     assert list(examine_exposure(settled, "")) == []
 

@@ -5,23 +5,27 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 import click
 import msgspec
+from msgspec.structs import replace
 
 from kubefolio.cli.own_options import place_line
 from kubefolio.cli.terminal.finding import Finding
 from kubefolio.cli.terminal.output import count, shorten
 from kubefolio.core.files import cache_folder, write_whole
+from kubefolio.core.frozen import frozen
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.facts.exposure import StatedExposure, Way, is_entry
+from kubefolio.facts.exposure import GATEWAY_KINDS, StatedExposure, Way, is_entry
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.facts.snapshot import PRIVATE_MODE
 from kubefolio.model.applications import Application, applications
-from kubefolio.model.reach.statements import format_option, name_entry
+from kubefolio.model.reach.ports import ALLOW_LIST, MASQUERADED
+from kubefolio.model.reach.statements import name_entry
 from kubefolio.model.reach.suggestions import (
     is_local_host,
     list_tailnet_entrances,
@@ -36,10 +40,12 @@ from kubefolio.sources.kubernetes.tunnels import list_connectors
 
 MAX_NAMED = 8
 _MAX_CHOICES = 80
-"""With more hosts, only entrances are listed."""
+"""A gateway's hosts aren't listed if there are more."""
 _NUMBERS = re.compile(r"(?P<first>[0-9]{1,6})(-(?P<last>[0-9]{1,6}))?")
 _STRAIGHT = "If a tunnel leads straight to a Service, write service/NAMESPACE/NAME"
-_FORWARDED = "A port that your router forwards opens every host behind it: choose its entrance."
+_FORWARDED = "A port that your router forwards opens every host behind it."
+_OTHERS = ""
+"""Stands for the gateway in the question about Services, node ports and single hosts."""
 _ANSWER_FILE = "tried-exposure.json"
 
 
@@ -60,20 +66,20 @@ def examine_exposure(facts: FactSet, area: str, *, can_ask_tunnels: bool = False
         else:
             public = {name_entry(way) for way in unknown if not all(map(is_local_host, way.hosts))}
             lines += _warn_of_local_hosts(unknown, public)
-        lines.append(f"Move what's private to 'network', and put this line {place}")
+        lines.append(f"Move each entry from 'unknown' to 'internet' or 'network', and put this line {place}")
         yield Finding("warning", "\n".join(lines), area)
     elif reason := _find_blind_spot(facts):
         yield Finding("skipped", f"not known for every application: {reason.missing}", area)
     elif forwardable := _list_forwardable(facts):
-        yield Finding("ok", f"nothing leads in from the internet. {_advise_forwarding(facts, forwardable)}", area)
+        advice = _advise_forwarding(facts, forwardable)
+        yield Finding("ok", f"no object shows a way in from the internet.\n{advice}", area)
 
 
 def _advise_forwarding(facts: FactSet, ways: list[Way]) -> str:
     """Return how to state a forwarded port."""
     entrances = _list_likeliest_entrances(facts, ways)
-    if not entrances:
-        return "If your router forwards a port, name its entrance in exposure.internet"
-    advice = f"If your router forwards a port, put this line {place_line(format_option(entrances))}"
+    example = f", such as {' or '.join(entrances)}," if entrances else ""
+    advice = f"If your router forwards a port, name its entrance{example} in exposure.internet"
     return "\n".join([*_warn_of_local_hosts(ways, entrances), advice])
 
 
@@ -119,61 +125,129 @@ def has_question(facts: FactSet) -> bool:
     return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts))
 
 
+@frozen
+class _Question:
+    """Asks whether the internet reaches a gateway, or what no gateway decides."""
+
+    subject: str
+    entries: list[str]
+    """What a yes opens."""
+    choices: dict[str, set[str]]
+    """The hosts and Services that can be chosen by number, with the applications behind each."""
+
+
 def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposure | None:
-    """Ask what the internet reaches, if that isn't known. Return None without an answer."""
+    """Ask once about each gateway or class whose zone isn't known. Return None without any answer."""
     if facts.edition == "public" or facts.example or not (_list_unsettled(facts) or _list_forwardable(facts)):
         return None
-    choices = _list_choices(facts)
-    click.echo("".join(f"\n  {plain(line)}".rstrip(" ") for line in _write_question(facts, choices)), err=True)
-    while answer := ask("Internet", "").strip():
-        try:
-            stated = _add_answer(facts, answer, list(choices))
-        except ValueError as error:
-            click.echo(f"  {plain(str(error))}", err=True)
-        else:
-            return _close_the_rest(facts, stated)
-    return None
+    _say(_introduce(facts))
+    stated = replace(facts.exposure or StatedExposure(), unknown=())
+    answered: list[str] = []
+    skipped: list[str] = []
+    for question in _list_questions(facts):
+        if answered and _is_open(state_exposure(facts, stated), question):
+            continue
+        if answer := _ask_one(facts, stated, question, ask):
+            stated = answer
+            answered += question.entries
+        elif _list_unsettled(facts):
+            skipped += question.entries
+    if not answered:
+        return None
+    return _close_the_rest(facts, replace(stated, unknown=tuple(skipped)), answered)
 
 
-def _write_question(facts: FactSet, choices: Mapping[str, str]) -> Iterator[str]:
+def _say(lines: Iterable[str]) -> None:
+    click.echo("".join(f"\n  {plain(line)}" for line in lines), err=True)
+
+
+def _introduce(facts: FactSet) -> Iterator[str]:
     yield f"Exposure is {_summarise(facts)}" if _list_unsettled(facts) else "Port forwarding can't be seen from here."
-    yield "Which of these does the internet reach?" if choices else "What does the internet reach?"
-    yield ""
-    width = max(map(len, choices), default=0)
-    for number, (entry, names) in enumerate(choices.items(), 1):
-        yield f"{number:4}  {entry:{width}}  {names}"
-    yield ""
-    yield "Answer as in 1 3-5, *.example.com, all or none. The rest counts as private. Enter skips this."
+    yield "Answer yes or no. Enter skips a question."
+    yield "If only some hosts are public, name them, as in *.example.com. The others then count as private."
     yield _STRAIGHT if survey_of(facts).tunnels.hidden else _FORWARDED
 
 
-def _list_choices(facts: FactSet) -> dict[str, str]:
-    """Return the hosts and entrances that the owner chooses from, with the applications behind each."""
-    in_question = set(_list_unknown_ways(facts) or _list_forwardable(facts))
-    exact = defaultdict[str, set[str]](set)
-    entrances = defaultdict[str, set[str]](set)
-    for application in _list_applications(facts):
-        for way in in_question.intersection(application.ways):
-            if way.is_entrance or looks_private(way):  # its routes stand for an entrance
-                continue
-            entrances[name_entry(way)].add(application.name)
-            for entry in name_exactly(way):
-                exact[entry].add(application.name)
-    if not entrances:  # a tunnel can only lead straight to Services
+def _list_questions(facts: FactSet) -> Iterator[_Question]:
+    """Yield a question for each gateway, and then one for everything else."""
+    by_gateway = _group_by_gateway(facts)
+    others = _list_choices(by_gateway.pop(_OTHERS, {}))
+    for gateway, ways in sorted(by_gateway.items()):
+        names = sorted(set[str]().union(*ways.values()))
+        hosts = _list_choices(ways) if survey_of(facts).tunnels.hidden else {}  # only a tunnel opens single hosts
+        subject = f"{shorten(names, 3)} through {gateway}"
+        yield _Question(subject, [gateway], hosts if len(hosts) <= _MAX_CHOICES else {})
+    if not (by_gateway or others):  # a tunnel can only lead straight to Services
         for application in _list_unsettled(facts):
             for service in application.services:
-                exact[f"service/{service.namespace}/{service.name}"].add(application.name)
-    behind = exact | entrances if len(exact) <= _MAX_CHOICES else entrances
-    hosts_first = sorted(filter(is_entry, behind), key=lambda entry: (entry in entrances, entry))
-    return {entry: shorten(sorted(behind[entry]), 3) for entry in hosts_first}
+                others[f"service/{service.namespace}/{service.name}"] = {application.name}
+    if others:
+        yield _Question("these", list(others), others)
 
 
-def _add_answer(facts: FactSet, answer: str, choices: Sequence[str]) -> StatedExposure:
+def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
+    """Return the paths to ask about, with the names of their applications, by their gateway's entry."""
+    in_question = set(_list_unknown_ways(facts) or _list_forwardable(facts))
+    before_routes = {step for way in in_question if way.through in GATEWAY_KINDS for step in way.hops}
+    by_gateway = defaultdict[str, dict[Way, set[str]]](dict)
+    for application in _list_applications(facts):
+        for way in in_question.intersection(application.ways):
+            if way.through not in GATEWAY_KINDS and before_routes.intersection(way.hops):
+                continue  # a gateway's own port is settled with its routes
+            by_gateway[_name_gateway(way)].setdefault(way, set()).add(application.name)
+    return by_gateway
+
+
+def _name_gateway(way: Way) -> str:
+    """Return the entry of the gateway that decides who reaches a path, or `_OTHERS`."""
+    if way.through not in GATEWAY_KINDS or way.entrance == UNKNOWN_CLASS or way.reason in (ALLOW_LIST, MASQUERADED):
+        return _OTHERS
+    return name_entry(way) if is_entry(name_entry(way)) else _OTHERS
+
+
+def _list_choices(ways: Mapping[Way, set[str]]) -> dict[str, set[str]]:
+    behind = defaultdict[str, set[str]](set)
+    for way, names in ways.items():
+        if way.through not in GATEWAY_KINDS or not looks_private(way):
+            for entry in filter(is_entry, name_exactly(way)):
+                behind[entry] |= names
+    return dict(sorted(behind.items()))
+
+
+def _is_open(facts: FactSet, question: _Question) -> bool:
+    """Return whether the internet reaches all that a question is about, as after a yes for the same port."""
+    ways = (way for application in _list_applications(facts) for way in application.ways)
+    asked = (way for way in ways if {name_entry(way), *name_exactly(way)}.intersection(question.entries))
+    return {way.zone for way in asked} == {"internet"}
+
+
+def _ask_one(
+    facts: FactSet, stated: StatedExposure, question: _Question, ask: Callable[[str, str], str]
+) -> StatedExposure | None:
+    """Return the option with the answer to a question, or None if it's skipped."""
+    _say(_write_question(question))
+    while answer := ask("Internet", "").strip():
+        try:
+            return _add_answer(facts, stated, answer, question)
+        except ValueError as error:
+            click.echo(f"  {plain(str(error))}", err=True)
+    return None
+
+
+def _write_question(question: _Question) -> Iterator[str]:
+    width = max(map(len, question.choices), default=0)
+    for number, (entry, names) in enumerate(question.choices.items(), 1):
+        yield f"{number:4}  {entry:{width}}  {shorten(sorted(names), 3)}"
+    yield f"Does the internet reach {question.subject}?"
+    if len(question.choices) > 1:
+        yield "Answer yes, no, or with the numbers of the public ones, as in 1 3-5."
+
+
+def _add_answer(facts: FactSet, before: StatedExposure, answer: str, question: _Question) -> StatedExposure:
     """Return the owner's option with the entries of an answer, or raise ValueError."""
     entries: list[str] = []
     for word in answer.replace(",", " ").split():
-        entries += _choose(word.strip("\"'"), choices)
-    before = facts.exposure or StatedExposure()
+        entries += _choose(word.strip("\"'"), question)
     stated = StatedExposure(tuple(dict.fromkeys([*(before.internet or ()), *entries])), before.network)
     for entry in survey_of(state_exposure(facts, stated)).statements.unmatched:
         if entry in entries:
@@ -181,12 +255,17 @@ def _add_answer(facts: FactSet, answer: str, choices: Sequence[str]) -> StatedEx
     return stated
 
 
-def _choose(word: str, choices: Sequence[str]) -> Sequence[str]:
-    if word.lower() in ("all", "none"):
-        return choices if word.lower() == "all" else []
-    numbers = _NUMBERS.fullmatch(word)
-    if numbers is None:
+def _choose(word: str, question: _Question) -> Sequence[str]:
+    if word.lower() in ("y", "yes", "all"):
+        return question.entries
+    if word.lower() in ("n", "no", "none"):
+        return []
+    if is_entry(word):
         return [word]
+    choices = list(question.choices)
+    numbers = _NUMBERS.fullmatch(word)
+    if numbers is None or not choices:
+        raise ValueError("Answer yes, no, or with the public hosts, as in *.example.com")
     first = int(numbers["first"])
     last = int(numbers["last"] or first)
     if not 1 <= first <= last <= len(choices):
@@ -194,17 +273,21 @@ def _choose(word: str, choices: Sequence[str]) -> Sequence[str]:
     return choices[first - 1 : last]
 
 
-def _close_the_rest(facts: FactSet, stated: StatedExposure) -> StatedExposure:
-    """Add to `network` what's still unknown: by its entrance, or by its hosts where that entrance is open."""
+def _close_the_rest(facts: FactSet, stated: StatedExposure, asked: Collection[str]) -> StatedExposure:
+    """Add to `network` what the answers left out: by its gateway, or by its hosts where that gateway is open."""
     answered = state_exposure(facts, stated)
     open_names = survey_of(answered).open_names
     closed: set[str] = set()
     for way in _list_unknown_ways(answered):
         entrance = name_entry(way)
-        entries = way.hosts if entrance.lower() in open_names else (entrance,)
-        closed.update(entry for entry in entries if is_entry(entry) and entry.lower() not in open_names)
-    exact = sorted(entry for entry in closed if "*" not in entry)
-    return StatedExposure(stated.internet, tuple(dict.fromkeys([*stated.network, *exact])))
+        if entrance in asked:
+            closed.update(way.hosts if entrance.lower() in open_names else (entrance,))
+        else:
+            closed.update(entry for entry in name_exactly(way) if entry in asked)
+    closed.difference_update(stated.unknown)
+    exact = sorted(entry for entry in closed if is_entry(entry) and "*" not in entry)
+    network = [*stated.network, *(entry for entry in exact if entry.lower() not in open_names)]
+    return replace(stated, network=tuple(dict.fromkeys(network)))
 
 
 def remember_answer(sources: str, stated: StatedExposure) -> None:

@@ -178,7 +178,8 @@ def list_unanswered(facts: FactSet, *, needs_address: bool) -> Iterator[Finding]
 
 def _lacks_exposure() -> bool:
     options = read_options(CONFIG)
-    return not (options.get("exposure") or options.get("clusters"))
+    is_answered = options.get("exposure") and not options["exposure"].get("unknown")
+    return not (is_answered or options.get("clusters"))
 
 
 def _save_option(keys: tuple[str, ...], value: object) -> Finding:

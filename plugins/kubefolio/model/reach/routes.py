@@ -30,6 +30,7 @@ from kubefolio.model.reach.wiring import Wiring, place_of
 UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't recognised", "undecidable")
 UNCLEAR_HOST = Missing("its host can't be compared with the tunnel's rules", "undecidable")
 MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a router forwards a port", "undecidable")
+UNEXPLAINED_TARGET = Missing("nothing in the cluster shows where its DNS target leads", "undecidable")
 _MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
 _MAY_SHARE = Missing("its controller may also serve it at an entrance that is more open", "undecidable")
 _MAY_BE_OPEN = ("internet", "unknown")
@@ -78,17 +79,6 @@ class RouteJudge:
                 sign_in=next((guard.sign_in for guard in guards if guard.sign_in), ""),
             )
 
-    def list_restricted_hosts(self) -> set[str]:
-        """Return the hosts on which every rule with a backend admits only private addresses."""
-        restricted = set[str]()
-        unrestricted = set[str]()
-        for attachment in self._wiring.attachments:
-            if any(guard.clients == "private" for guard in self._list_guards(attachment)):
-                restricted.update(attachment.rule.hosts)
-            elif attachment.rule.backends:
-                unrestricted.update(attachment.rule.hosts)
-        return restricted - unrestricted
-
     def _list_guards(self, attachment: Attachment) -> list[Guard]:
         guards = [Guard(clients=attachment.rule.clients, unread=attachment.doubt)]
         for integration in INTEGRATIONS:
@@ -99,7 +89,7 @@ class RouteJudge:
         entrance = attachment.entrance
         targets = external_dns.resolve(self._facts, [host, *attachment.route.dns_targets, *entrance.dns_targets])
         to_tunnel = {target for target in targets if target.endswith(cloudflare_tunnel.DOMAIN)}
-        direct = self._judge_port(entrance, targets - to_tunnel - {host})
+        direct = self._judge_port(entrance, host, targets - to_tunnel - {host})
         tunnelled = widest(self._through_tunnels(attachment, host, has_record=bool(to_tunnel)))
         names = name_entrance(entrance)
         if direct.through == "nodes":
@@ -117,24 +107,29 @@ class RouteJudge:
         is_proven = tunnelled.zone == "internet" and (to_tunnel or tunnelled.hosts == (host,))
         return replace(way if is_proven else stated, through=entrance.kind, hosts=())
 
-    def _judge_port(self, entrance: Entrance, dns_targets: set[str]) -> Way:
+    def _judge_port(self, entrance: Entrance, host: str, dns_targets: set[str]) -> Way:
         way = self._ports.of_entrance(entrance, dns_targets)
         if way.zone == "network" and judge_addresses(dns_targets).zone == "internet":  # a forwarded port
             return replace(way, zone="internet")
-        if way.zone == "network" and self._may_be_forwarded(entrance):
-            return doubt(way, MAY_BE_FORWARDED)
+        if way.zone == "network" and (reason := self._suspect_forwarding(entrance, host, dns_targets)):
+            return doubt(way, reason)
         unread = (other for other in self._shared.list_neighbours(entrance) if other.is_unread)
         at_most = widest([way, *map(self._ports.of_entrance, unread)])
         return way if way.zone in ("unknown", at_most.zone) else doubt(way, _MAY_SHARE)
 
-    def _may_be_forwarded(self, entrance: Entrance) -> bool:
-        """Return whether a router may forward a port to a gateway, as a name like `external` or `public` suggests.
+    def _suspect_forwarding(self, entrance: Entrance, host: str, dns_targets: set[str]) -> Missing | None:
+        """Return why a router may forward a port to a gateway, unless `exposure.internet` would have listed it.
 
-        False if a tunnel may explain the name, or if the owner has set `exposure.internet`.
+        The signs are a DNS target such as a router's dynamic name, and a name like `external` that no tunnel explains.
         """
-        if self._statements.lists_internet or not OUTWARD_NAME.search(entrance.name):
-            return False
-        return not self._wiring.tunnels.hidden and not self._wiring.has_tunnel(entrance)
+        if self._statements.lists_internet and not self._statements.is_unsorted([*name_entrance(entrance), host]):
+            return None
+        for target in dns_targets.difference(entrance.addresses):
+            if not external_dns.is_explained(self._facts, target):
+                return UNEXPLAINED_TARGET
+        if not OUTWARD_NAME.search(entrance.name) or self._wiring.tunnels.hidden:
+            return None
+        return None if self._wiring.has_tunnel(entrance) else MAY_BE_FORWARDED
 
     def _guard_port(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
         for guard in guards:

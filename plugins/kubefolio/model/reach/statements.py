@@ -47,6 +47,7 @@ class Statements:
         stated = stated or StatedExposure()
         self.lists_internet = stated.internet is not None
         self._internet = stated.internet
+        self._unknown = stated.unknown
         self._by_name = {entry.lower(): Statement(entry, "network") for entry in stated.network}
         self._by_name |= {entry.lower(): Statement(entry, "internet") for entry in stated.internet or ()}
         hosts = (statement for statement in self._by_name.values() if _is_host(statement.entry))
@@ -80,6 +81,10 @@ class Statements:
         """Return whether a name, such as `gateway/public`, is listed under `exposure.internet`."""
         statement = self._by_name.get(name)
         return statement is not None and statement.opens
+
+    def is_unsorted(self, names: Collection[str]) -> bool:
+        """Return whether `exposure.unknown` lists one of these gateways, Services or hosts."""
+        return any(matches_host(entry, name) for entry in self._unknown for name in names)
 
     def list_public_hosts(self, wildcard: str) -> list[str]:
         """Return the hosts and patterns in `exposure.internet` that a wildcard covers; all for an empty wildcard."""
@@ -128,11 +133,15 @@ def name_entry(way: Way) -> str:
     return f"{way.through}/{way.entrance or 'default'}"
 
 
-def format_option(internet: Iterable[str] | None = None, network: Collection[str] = ()) -> str:
+def format_option(
+    internet: Iterable[str] | None = None, network: Collection[str] = (), unknown: Collection[str] = ()
+) -> str:
     """Return the `exposure` option with these entries, as one line for `mkdocs.yml`."""
     lists = []
     if internet is not None:
         lists.append(f"internet: {json.dumps(list(internet))}")
     if network:
         lists.append(f"network: {json.dumps(list(network))}")
+    if unknown:
+        lists.append(f"unknown: {json.dumps(list(unknown))}")
     return f"{OPTION}: {{{', '.join(lists)}}}"

@@ -1,4 +1,4 @@
-"""Suggest an `exposure` option that settles unknown exposure, and is careful not to call anything public private."""
+"""Write an `exposure` option for the owner to complete. It states nothing that they haven't stated."""
 
 import re
 from collections.abc import Sequence
@@ -14,38 +14,37 @@ from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations import tailscale
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
-from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME
+from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME, UNEXPLAINED_TARGET
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
-from kubefolio.model.zones import survey_of
 
-_MAX_HOSTS = 8
-_ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, MAY_BE_FORWARDED)
+_ABOUT_FORWARDING = (MAY_BE_FORWARDED, UNEXPLAINED_TARGET)
+_ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, *_ABOUT_FORWARDING)
 _LOCAL_SUBDOMAINS = (".local", ".lan", ".internal")
 _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
 
 def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
-    """Return the `exposure` option extended to settle these paths, and to keep possibly public routes public."""
+    """Return the owner's `exposure` option, with the entries that would settle these paths under `unknown`."""
     stated = located.exposure or StatedExposure()
-    internet = [*(stated.internet or ()), *_list_closed_by_omission(located)]
-    network = list(stated.network)
+    unknown = {*stated.unknown, *_list_closed_by_omission(located)}
     for way in [way for way in ways if not way.is_entrance] or ways:  # its routes stand for a gateway
-        entrance = name_entry(way)
-        exact = replace(way, hosts=tuple(host for host in way.hosts if "*" not in host))
-        if entrance in _list_inward_entrances(located):
-            network.append(entrance)
-        elif way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
-            network += (host for host in exact.hosts if is_entry(host) and host not in _list_public_hosts(located))
-        elif way.reason == NO_ADDRESS and way.hosts and all(map(is_local_host, way.hosts)):
-            network += filter(is_entry, way.hosts)
-        elif way.reason in _ABOUT_ENTRANCE and way.entrance != UNKNOWN_CLASS:
-            internet.append(entrance)
-        elif not _is_behind_tunnel(way):
-            internet += name_exactly(exact)
-    if not internet and len(network) == len(stated.network):
-        return format_option(["service/NAMESPACE/NAME"], network)
-    return format_option(dict.fromkeys(internet) or stated.internet, dict.fromkeys(network))
+        unknown.update(_list_settling_entries(located, way))
+    unknown.difference_update(stated.internet or (), stated.network)
+    entries = sorted(filter(is_entry, unknown)) or ["service/NAMESPACE/NAME"]
+    return format_option(stated.internet, stated.network, entries)
+
+
+def _list_settling_entries(located: FactSet, way: Way) -> list[str]:
+    """Return the entry for a path's gateway if the doubt is about all of that gateway, and otherwise narrower ones."""
+    entrance = name_entry(way)
+    exact = replace(way, hosts=tuple(host for host in way.hosts if "*" not in host))
+    if way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):
+        return [host for host in exact.hosts if host not in _list_public_hosts(located)]
+    is_about_entrance = way.reason in _ABOUT_ENTRANCE or _is_behind_tunnel(way)
+    if is_about_entrance and way.entrance != UNKNOWN_CLASS:
+        return [entrance]
+    return name_exactly(exact)
 
 
 def name_exactly(way: Way) -> list[str]:
@@ -108,45 +107,13 @@ def _list_public_hosts(located: FactSet) -> set[str]:
 
 
 @once
-def _list_closed_by_omission(located: FactSet) -> list[str]:
-    """Return entries to suggest for `exposure.internet`: for routes that a tunnel or port forward may make public."""
-    ways = _list_route_ways(located)
-    tunnelled = [way for way in ways if _is_behind_tunnel(way) and not looks_private(way)]
-    outward = [way for way in tunnelled if rate_entrance(located, way.entrance) >= 0]
-    if outward or _list_public_hosts(located):  # the tunnel has a likelier target than an internal gateway
-        tunnelled = outward
-    private_hosts: set[str] = {host for way in ways for host in way.hosts if is_local_host(host)}
-    if tunnelled and located.edition != "public":
-        private_hosts |= survey_of(located).list_restricted_hosts()
-    entries = set(chain.from_iterable(map(name_exactly, tunnelled))) - private_hosts
-    with_private_hosts = {name_entry(way) for way in ways if private_hosts.intersection(way.hosts)}
-    if len(entries) > _MAX_HOSTS and with_private_hosts.isdisjoint(map(name_entry, tunnelled)):
-        entries = set(map(name_entry, tunnelled))
-    entries.update(name_entry(way) for way in ways if way.reason == MAY_BE_FORWARDED)
-    return sorted(entries)
-
-
-@once
-def _list_inward_entrances(located: FactSet) -> set[str]:
-    """Return `exposure` entries for gateways named `internal`, `private` or `lan`, unless evidence contradicts that."""
-    if list_tunnels(located).hidden:
-        return set()
-    ways = [way for route in _list_routes(located) for way in route.ways if not _is_of_other_class(route, way)]
-    inward = [way for way in ways if _INWARD_NAME.search(way.entrance)]
-    outward = (way for way in ways if way.zone == "internet" and not _INWARD_NAME.search(way.entrance))
-    public_elsewhere = {host for way in outward for host in way.hosts}
-    entries = set(map(name_entry, inward))
-    for way in inward:
-        # A host's entry in `exposure` opens all of its ways, so it says nothing about this one.
-        is_explained = way.is_stated and way.hosts and public_elsewhere.issuperset(way.hosts)
-        if way.zone != "network" and way.reason != NO_ADDRESS and not is_explained:
-            entries.discard(name_entry(way))
+def _list_closed_by_omission(located: FactSet) -> set[str]:
+    """Return entries for the routes that would count as private as soon as `exposure.internet` left them out."""
+    entries = set[str]()
+    for way in _list_route_ways(located):
+        if _is_behind_tunnel(way) or way.reason in _ABOUT_FORWARDING:
+            entries.update(_list_settling_entries(located, way))
     return entries
-
-
-def _is_of_other_class(route: Route, way: Way) -> bool:
-    """Return whether a way leads through a class that merely has the same controller as its Ingress's own."""
-    return route.kind == "Ingress" and way.through == "class" and way.entrance != "".join(route.parents)
 
 
 @once

@@ -24,7 +24,7 @@ from kubefolio.model.reach.ports import (
 )
 from kubefolio.model.reach.routes import RouteJudge
 from kubefolio.model.reach.sharing import name_entrance
-from kubefolio.model.reach.statements import Statements, list_names
+from kubefolio.model.reach.statements import Statements, list_names, name_entry
 from kubefolio.model.reach.tunnels import find_port
 from kubefolio.model.reach.wiring import Wiring, place_of
 
@@ -44,7 +44,6 @@ class Survey:
         self._judge = RouteJudge(facts, self._wiring, self._ports, self.statements)
         self.tunnels = self._wiring.tunnels
         self.open_names = self._judge.open_names
-        self.list_restricted_hosts = self._judge.list_restricted_hosts
         self.rejections = [entry for entry in dict.fromkeys(self._wiring.detachments) if entry.is_mistake]
         self._entrances_by_service = defaultdict[Backend, list[Entrance]](list)
         for entrance in self._wiring.entrances:
@@ -113,7 +112,8 @@ class Survey:
         if not ways and self.tunnels.hidden and not self._has_stated_route(service):
             ways = [CLOSED]
         elif service.namespace in aws_load_balancer.list_namespaces_with_actions(self._facts):
-            is_settled = self.statements.settles_tunnels
+            names = list_names("service", f"{service.namespace}/{service.name}")
+            is_settled = self.statements.settles_tunnels and not self.statements.is_unsorted(names)
             by_action = Way("unknown", backends=(place_of(service),), reason=UNREAD_ACTION)
             ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
         ways = list(map(self._settle, ways))
@@ -135,7 +135,8 @@ class Survey:
         """Mark a non-public path `unknown` if a tunnel's rules weren't read, unless `exposure` says what's public."""
         if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
             return way
-        if self.tunnels.lacks_answer or not self.statements.settles_tunnels:
+        names = [name_entry(way), *list_names(way.through, way.entrance), *way.hosts]
+        if self.tunnels.lacks_answer or not self.statements.settles_tunnels or self.statements.is_unsorted(names):
             return doubt(way, way.reason or self.tunnels.hidden)
         return replace(way, is_stated=way.zone != "unknown")
 
@@ -196,6 +197,8 @@ class Survey:
         names = name_entrance(entrance)
         if direct.through == "nodes":
             names.append("nodes")
+        if self.tunnels.hidden and direct.zone == "network" and self.statements.is_unsorted(names):
+            direct = doubt(direct, self.tunnels.hidden)
         stated = self.statements.apply(direct, names)
         return Way("internet") if self._wiring.has_tunnel(entrance) else stated
 

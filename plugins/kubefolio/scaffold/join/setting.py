@@ -35,6 +35,8 @@ def set_in_yaml(text: str, holder: yaml.Node | None, keys: Sequence[str], value:
         return yaml_file.extend(text, holder, _nest(keys, value))
     if deeper and isinstance(old, yaml.CollectionNode):
         return set_in_yaml(text, old, deeper, value)
+    if isinstance(old, yaml.MappingNode) and not old.flow_style:
+        return yaml_file.replace_block(text, old, value)
     if isinstance(old, yaml.SequenceNode):  # `!ENV`, whose last item is the default
         old = old.value[-1]
     before, after = text[: old.start_mark.index], text[old.end_mark.index :]

@@ -81,6 +81,16 @@ def extend(text: str, node: yaml.Node | None, new: object) -> str:
     return _append_block(text, node, new)
 
 
+def replace_block(text: str, node: yaml.MappingNode, new: object) -> str:
+    """Return YAML with another mapping in place of a block mapping. Its comment lines stay, below the new one."""
+    lines = text.split("\n")
+    start = node.value[0][0].start_mark
+    block = slice(start.line, node.end_mark.line)
+    comments = [line for line in lines[block] if _is_filler(line, sys.maxsize)]
+    lines[block] = [_dump_block(new, start.column).rstrip("\n"), *comments]
+    return "\n".join(lines)
+
+
 def _add_key(text: str, key: str, new: object) -> str:
     root = bounded_yaml.compose(text)
     if isinstance(root, yaml.MappingNode) and root.flow_style:
