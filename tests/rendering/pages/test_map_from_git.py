@@ -1,5 +1,7 @@
 """Where the map puts routes, tunnels and volumes that Git declares apart from their workloads."""
 
+import re
+
 import pytest
 import yaml
 from msgspec.structs import replace
@@ -8,6 +10,7 @@ from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import locate
+from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.application.floors import list_floors
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import place_applications
@@ -15,6 +18,7 @@ from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from tests.engines.sites import SmallSite
+from tests.privacy import public
 from tests.rendering.pages.test_repository_pages import words
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
@@ -121,6 +125,32 @@ def test_nothing_is_called_private_if_jsonnet_may_run_a_tunnel(tmp_path):
     }
     (wiki,) = applications(read_folders(tmp_path, files))
     assert wiki.zone == "unknown"
+
+
+def behind_gateways():
+    """Return the files of three applications behind two Gateways that Git lacks. One also has a load balancer."""
+    files = {"wiki/port.yaml": manifest("v1", "Service", "port", spec=ON_THE_LAN | {"loadBalancerIP": ""})}
+    for name, parent in {"wiki": "zorblax", "notes": "zorblax", "blog": "quuxly"}.items():
+        spec = {"parentRefs": [{"name": parent}], "rules": [{"backendRefs": [{"name": name, "port": 80}]}]}
+        route = manifest("gateway.networking.k8s.io/v1", "HTTPRoute", name, spec=spec)
+        files[f"{name}/all.yaml"] = server(name) + route
+    return files
+
+
+def list_groups(facts):
+    groups = re.findall(r"<h4>(.*?)</h4>(.*?)</section>", draw_map(World(facts, SITE), "index.md"), re.DOTALL)
+    return {words(name): sorted(re.findall(r'id="app-(\w+)"', entries)) for name, entries in groups}
+
+
+def test_applications_of_an_unknown_zone_are_grouped_by_their_gateway(tmp_path):
+    facts = read_folders(tmp_path, behind_gateways())
+    assert list_groups(facts) == {"zorblax gateway": ["notes", "wiki"], "quuxly gateway": ["blog"]}
+
+
+def test_the_public_map_has_the_same_groups_without_an_unapproved_name(tmp_path):
+    facts = public(read_folders(tmp_path, behind_gateways()), names=Choice(publish=("wiki", "notes", "blog")))
+    assert list(list_groups(facts).values()) == [["notes", "wiki"], ["blog"]]
+    assert not re.search("zorblax|quuxly", draw_map(World(facts, SITE), "index.md"))
 
 
 def tunnel():

@@ -17,12 +17,10 @@ from kubefolio.rendering.pages.exposure import (
     NAMES,
     Place,
     has_route_or_address,
-    list_access,
-    name_doors,
     name_zone,
     place_applications,
 )
-from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors
+from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors, name_main_doors
 from kubefolio.rendering.pages.map.entries import Entry
 
 COLUMNS = 12
@@ -69,10 +67,11 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
     listed = [entry.members[0] for entry in entries if entry.link]
     has_copies = len({(each.name, each.environments) for each in listed}) > len({each.name for each in listed})
     for zone, members in by_zone.items():
-        if has_copies:
+        if zone == "unknown" and doors[zone]:
+            name_group = _name_entrances_and_environments if has_copies else _name_entrances
+            groups[zone] = list(_group_by(name_group, members, has_cards=has_cards))
+        elif has_copies:
             groups[zone] = list(_group_by(_name_environments, members, has_cards=has_cards and zone != "inside"))
-        elif zone == "unknown" and doors[zone]:
-            groups[zone] = list(_group_by(_name_entrances, members, has_cards=has_cards))
         else:
             groups[zone] = list(_group_by_purpose(members, has_cards=has_cards))
     first_column = 1
@@ -133,8 +132,14 @@ def _name_entrances(entry: Entry) -> str:
         return tr("Gateways")
     if all(has_route_or_address(member) and not member.has_address for member in entry.members):
         return tr("Others")
-    ways = chain.from_iterable(map(list_access, entry.members))
-    return name_doors(sorted(way for way in ways if way.zone == entry.zone))
+    return name_main_doors(entry.members)
+
+
+def _name_entrances_and_environments(entry: Entry) -> str:
+    names = [_name_entrances(entry)]
+    if entry.link and entry.members[0].environments:
+        names.append(_name_environments(entry))
+    return " · ".join(filter(None, names))
 
 
 def _group_by_purpose(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:

@@ -7,10 +7,11 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from kubefolio.core.language import tr
+from kubefolio.facts.exposure import GATEWAY_KINDS
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.applications import Application
 from kubefolio.privacy.hosts import Publisher
-from kubefolio.rendering.pages.exposure import list_access
+from kubefolio.rendering.pages.exposure import list_access, name_door
 
 MAX_DOORS = 4
 Doors = Mapping[Zone, Mapping[str, set[str]]]
@@ -32,6 +33,18 @@ def find_doors(applications: Iterable[Application]) -> Doors:
             if way.zone == application.zone and way.zone != "inside":
                 doors[way.zone].setdefault(way.door, set()).update(way.hosts)
     return {zone: _sort_doors(hosts_by_door) for zone, hosts_by_door in doors.items()}
+
+
+def name_main_doors(applications: Iterable[Application]) -> str:
+    """Return the gateways and classes that put applications into their zone; without any, their other doors."""
+    gateways = set[str]()
+    others = set[str]()
+    for application in applications:
+        for way in application.ways:
+            if way.through and not way.is_entrance and way.zone == application.zone:
+                doors = gateways if way.through in GATEWAY_KINDS else others
+                doors.add(name_door(way, application).strip())
+    return ", ".join(sorted(gateways or others))
 
 
 def _sort_doors(hosts_by_door: Mapping[str, set[str]]) -> dict[str, set[str]]:

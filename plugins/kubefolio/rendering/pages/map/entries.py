@@ -19,7 +19,7 @@ from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_zone
-from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors
+from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors, name_main_doors
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
 from kubefolio.rendering.pages.map.request_path import Step, list_steps
 from kubefolio.rendering.pages.parts import Link, format_more
@@ -117,7 +117,8 @@ class EntryBuilder:
     def _list_namespaces(self) -> Iterator[Entry]:
         by_place = defaultdict(list)
         for application in self._world.conditions:
-            by_place[ZONES.index(application.zone), application.namespace].append(application)
+            doors = name_main_doors([application]) if application.zone == "unknown" else ""
+            by_place[ZONES.index(application.zone), application.namespace, doors].append(application)
         places = sorted(by_place)
         ranked = sorted(places, key=lambda place: (not any(map(_fails, by_place[place])), -len(by_place[place])))
         is_brief = not self._page and len(self._world.conditions) > LARGE_CLUSTER
