@@ -16,10 +16,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from benchmarks.building import HUGE, LARGE, hold_building, measure_building
-from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_others
+from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_repository
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
-from benchmarks.earlier import SIZES, export_commit, find_last_release, measure_against, resolve_commit
+from benchmarks.earlier import SIZES, find_last_release, measure_against, resolve_commit
 from benchmarks.history import measure_history
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
@@ -28,9 +28,8 @@ from benchmarks.track_record import measure_track_record
 from benchmarks.traffic import measure_traffic
 from benchmarks.trying import measure_trying
 from benchmarks.uptime import measure_uptime
-from benchmarks.usage import hold_usage, measure_readings
+from benchmarks.usage import ROUNDS_IN_A_DAY, measure_timeout, measure_usage
 from benchmarks.visitor import measure_filter, measure_visits
-from tests.installing import ROOT
 
 
 @dataclass(frozen=True)
@@ -42,6 +41,7 @@ class Plan:
     rounds: Rounds
     against: str
     """The earlier commit."""
+    is_quick: bool = False
 
     def rounds_at(self, size: int) -> int:
         """Return how often a command is repeated with this many applications."""
@@ -62,14 +62,12 @@ def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
     if size == LARGE:
         hold_cluster(report, size, *costs)
     files = 4000 if size == LARGE else 500
-    measure_others(report, size, _new(folder, "others"), files, plan.rounds.short)
+    measure_repository(report, _new(folder, "repository"), files, plan.rounds.short)
 
 
 def _measure_usage(report: Report, folder: Path, plan: Plan) -> None:
-    size = min(max(plan.sizes), LARGE)
-    earlier = export_commit(plan.against, folder / "source")
-    ours, theirs = measure_readings([ROOT, earlier], size, folder, plan.rounds_at(size))
-    hold_usage(report, plan.against, size, ours, theirs)
+    later_rounds = 2 if plan.is_quick else ROUNDS_IN_A_DAY
+    measure_usage(report, plan.against, min(plan.sizes), folder, later_rounds)
 
 
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
@@ -87,6 +85,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "earlier": _measure_earlier,
     "reading": _measure_reading,
     "usage": _measure_usage,
+    "timeout": lambda report, folder, plan: measure_timeout(report, 10 if plan.is_quick else 300, folder),
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
     "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.short),
@@ -94,7 +93,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
     "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
-    "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.short),
+    "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.long),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }
 _ONLY_LARGE = ("history", "traffic", "dependencies")
@@ -111,7 +110,7 @@ def main() -> None:
     parts = options.parts or [part for part in PARTS if not (options.quick and part in _ONLY_LARGE)]
     against = resolve_commit(options.against or find_last_release()) if _WITH_EARLIER.intersection(parts) else ""
     if options.quick:
-        plan = Plan((30, 100), Rounds(close=1, short=1, long=1), against)
+        plan = Plan((30, 100), Rounds(close=1, short=1, long=1), against, is_quick=True)
     else:
         plan = Plan((30, 100, LARGE, HUGE), Rounds(), against)
     report = Report()

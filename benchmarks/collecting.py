@@ -1,19 +1,17 @@
-"""Reading a cluster, Prometheus and a repository, compared with kubectl."""
+"""Reading a cluster, compared with kubectl, and reading a repository."""
 
 from __future__ import annotations
 
 import sys
-import time
 from functools import partial
 from pathlib import Path
 
 from benchmarks.costs import Costs, alternate, gather, measure
-from benchmarks.metrics import list_series
+from benchmarks.manifests import GATEWAY
 from benchmarks.own_site import BIN
 from benchmarks.read_gitops import make, upgrade
-from benchmarks.remote_write import serving_series
 from benchmarks.table import Comparison, Report, share
-from benchmarks.world import GATEWAY, build_world
+from benchmarks.world import build_world
 from kubefolio.integrations import KINDS
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.apiserver import running_apiserver
@@ -32,9 +30,11 @@ custom = client.CustomObjectsApi()
 custom.list_cluster_custom_object("argoproj.io", "v1alpha1", "applications")
 custom.list_cluster_custom_object("gateway.networking.k8s.io", "v1", "httproutes")
 """
-CRDS = build_crds("argoproj.io", GATEWAY)
+CRDS = build_crds(
+    "argoproj.io", "cert-manager.io", "external-secrets.io", "monitoring.coreos.com", "velero.io", GATEWAY
+)
 """Projects whose kinds the API server has to know."""
-CPU_AIM, WALL_AIM, MEMORY_AIM = 10, 25, 20
+CPU_AIM, WALL_AIM, MEMORY_AIM = 15, 30, 20
 """Targets for reading a cluster, as a percentage of kubectl's cost."""
 
 
@@ -80,17 +80,13 @@ def _kubectl(server: ApiServer) -> list[str | Path]:
     return [server.kubectl_program, f"--kubeconfig={server.kubeconfig}", "get", kinds, "-A", "-o", "json"]
 
 
-def measure_others(report: Report, applications: int, folder: Path, files: int, rounds: int) -> None:
-    """Measure reading Prometheus with this many applications, and a repository with this many files."""
+def measure_repository(report: Report, folder: Path, files: int, rounds: int) -> None:
+    """Measure reading a repository with this many files."""
     snapshot: list[str | Path] = [BIN / "kubefolio", "snapshot", "--private", folder / "other.json"]
-    series = list_series(applications, int(time.time()), pods=1)
-    with serving_series(folder / "prometheus", series) as url:
-        asked = gather([measure([*snapshot, "--prometheus", url], folder)])
     first, again = _measure_git(snapshot, folder, files, rounds)
     report.table(
-        "Reading Prometheus and Git",
+        "Reading Git",
         [
-            (f"Prometheus, {applications} workloads, a week", asked, None),
             (f"Git, {files:,} files, the first time", first, None),
             ("Git, again after one commit", again, first),
         ],

@@ -15,6 +15,8 @@ from benchmarks.own_site import environment_of
 from benchmarks.table import Report, share
 from tests.installing import ROOT, UV, build_wheel, run
 
+BASELINE = "8bcec46a"
+"""Release 1.6.0 was slow on an untidy cluster, so some targets are lower against it than against other commits."""
 CPU_AIMS = {"public": 103, "private": 115}
 """The target for a build of each edition, as a percentage of the earlier commit's CPU time."""
 SIZES = (30, LARGE)

@@ -10,7 +10,9 @@ from typing import Any
 
 import msgspec
 
-from benchmarks.world import Object, build_world, name_of
+from benchmarks.application import Layout
+from benchmarks.manifests import NOW_S, Object
+from benchmarks.world import build_world
 from kubefolio.facts.base import Missing, Origin, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
@@ -18,29 +20,25 @@ from kubefolio.integrations import KINDS
 from kubefolio.measures.queries import USE, WEEK_S
 from kubefolio.sources.kubernetes.connections import connect_workloads
 
-NOW = datetime(2026, 11, 20, 12, tzinfo=UTC)
+NOW = datetime.fromtimestamp(NOW_S, UTC)
 CORE = ("", "apps", "batch", "autoscaling", "policy", "networking.k8s.io", "storage.k8s.io")
 """API groups on every server: unused kinds in them are empty, others are absent."""
 
 
-def build_facts(applications: int) -> FactSet:
-    """Return the facts of a cluster of this size, with a week of usage for each application."""
-    return add_usage(read_objects(build_world(applications)), applications)
-
-
-def add_usage(facts: FactSet, applications: int) -> FactSet:
-    """Return the facts with a week of usage for each application."""
-    answers = tuple(_answer(query, applications) for query in USE)
+def build_facts(applications: int, layout: Layout = "mixed") -> FactSet:
+    """Return the facts of a cluster of this size, with a week of usage for each Deployment."""
+    facts = read_objects(build_world(applications, layout))
+    answers = tuple(_answer(query, facts) for query in USE)
     queries = Reading(answers, Origin("prometheus", "/api/v1/query_range", NOW))
     return msgspec.structs.replace(facts, queries=queries)
 
 
-def read_objects(world: Iterable[Object]) -> FactSet:
+def read_objects(world: Iterable[Object], now: datetime = NOW) -> FactSet:
     """Return the facts of a cluster with these objects."""
     objects = defaultdict[tuple[str, str], list[Object]](list)
     for one in world:
         objects[_place(one)].append(one)
-    return FactSet(**connect_workloads({kind.field: _read(kind, objects) for kind in KINDS}))
+    return FactSet(**connect_workloads({kind.field: _read(kind, objects, now) for kind in KINDS}))
 
 
 def _place(one: Object) -> tuple[str, str]:
@@ -48,8 +46,8 @@ def _place(one: Object) -> tuple[str, str]:
     return one["apiVersion"].rpartition("/")[0], one["kind"]
 
 
-def _read(kind: Any, every: Mapping[tuple[str, str], list[Object]]) -> Reading[Any]:  # noqa: ANN401  # a row of KINDS
-    origin = Origin("kubernetes", f"/{kind.resource}", NOW)
+def _read(kind: Any, every: Mapping[tuple[str, str], list[Object]], now: datetime) -> Reading[Any]:  # noqa: ANN401  # a row of KINDS
+    origin = Origin("kubernetes", f"/{kind.resource}", now)
     objects = [one for group in kind.groups for one in every.get((group, kind.name), ())]
     if not objects and not set(kind.groups) & set(CORE):
         return Reading(Missing(f"the cluster does not serve {kind.resource}", "absent"), origin)
@@ -57,15 +55,16 @@ def _read(kind: Any, every: Mapping[tuple[str, str], list[Object]]) -> Reading[A
     return Reading(tuple(kind.shape.parse_all(wires)), origin)
 
 
-def _answer(query: Query, applications: int) -> QueryResult:
-    series = tuple(_series(query, number) for number in range(applications))
+def _answer(query: Query, facts: FactSet) -> QueryResult:
+    series = tuple(
+        _series(query, number, one.namespace, one.name) for number, one in enumerate(facts.deployments.known)
+    )
     return QueryResult(query.id, query.promql, series, query.step_s, query.window_s, (), query.digest)
 
 
-def _series(query: Query, number: int) -> Series:
-    name = Untrusted(name_of(number))
-    labels = {"namespace": name, "workload": name, "workload_type": Untrusted("deployment")}
-    pairs = tuple(sorted((Untrusted(key), value) for key, value in labels.items()))
+def _series(query: Query, number: int, namespace: str, name: str) -> Series:
+    labels = {"namespace": namespace, "workload": name, "workload_type": "deployment"}
+    pairs = tuple((Untrusted(key), Untrusted(value)) for key, value in labels.items())
     return Series(pairs, tuple(_points(query, number)))
 
 

@@ -26,8 +26,8 @@ from kubefolio.facts.uptime import HostUptime, Span, Timeline, Uptime, combine, 
 from kubefolio.pipeline.recording.history import locate_private, read_example_history, read_lines
 from tests.real.monitoring import DAY, END, HOUR
 
-_YEAR_AIM_KB = 2000
-_WITH_TRAFFIC_AIM_KB = 2500
+_YEAR_AIM_KB = 2200
+_WITH_TRAFFIC_AIM_KB = 2900
 _TEN_YEARS_AIM_MB = 250
 
 

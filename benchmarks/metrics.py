@@ -1,189 +1,185 @@
-"""A week of the series that kube-prometheus-stack has about the benchmark's cluster."""
+"""The series that kube-prometheus-stack has about the benchmark's cluster, from a week before its objects' time.
+
+Series that no query selects are left out, such as those of pause containers. They would only take time to write.
+"""
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterator
-from hashlib import sha256
-from uuid import UUID
+from datetime import datetime
+from typing import NamedTuple
 
+from benchmarks.manifests import (
+    DAY_S,
+    HOUR_S,
+    KEPT_JOBS,
+    NOW_S,
+    RUN_S,
+    Labels,
+    Object,
+    hash_text,
+    list_rollouts,
+    list_runs,
+    pick_number,
+    pick_suffix,
+)
 from benchmarks.remote_write import Curve, Series
-from benchmarks.world import PODS, Object, build_node, build_pod, name_of
+from benchmarks.world import CONTROL_PLANE, build_world
 
-HOUR_S = 3600
-POD_INTERVAL_S = 1800
-NODE_INTERVAL_S = 300
-"""A node's CPU is worked out from a few minutes, so it needs more samples than a pod's."""
-_PAST_S = (7 * 24 + 4) * HOUR_S
-"""A week, and the four hours that its first point looks back."""
-_RECENT_S = 1800
-_RECENT_INTERVAL_S = 60
-_PODS_PER_NODE = 200
+_FIRST_SCRAPE_S = NOW_S - 7 * DAY_S - 5 * HOUR_S - 7
+"""A week's first point looks back four hours. Scrapes don't fall on full minutes."""
 _MIB = 1024**2
 _GIB = 1024**3
-_MODES = {
-    "idle": 0.7,
-    "user": 0.2,
-    "system": 0.06,
-    "iowait": 0.02,
-    "softirq": 0.01,
-    "irq": 0.005,
-    "nice": 0.004,
-    "steal": 0.001,
-}
-_FILE_SYSTEMS = (
-    ("/dev/nvme0n1p1", "vfat", "/boot/efi", 1),
-    ("/dev/nvme0n1p2", "ext4", "/", 500),
-    ("/dev/sda1", "xfs", "/var/lib/longhorn", 2000),
-    ("tmpfs", "tmpfs", "/run", 6),
-)
+_CPU_MODES = {"idle": 0.7, "iowait": 0.01, "steal": 0}
+_FILE_SYSTEMS = (("/dev/nvme0n1p1", "vfat", "/boot/efi", 1), ("/dev/nvme0n1p2", "xfs", "/var", 500))
 """Device, type, mount point and GiB."""
-_STATE_METRICS = {
-    "job": "kube-state-metrics",
-    "service": "monitoring-kube-state-metrics",
-    "endpoint": "http",
-    "instance": "10.244.0.200:8080",
-    "container": "kube-state-metrics",
-}
-
-Times = tuple[int, ...]
+_REQUESTS_PER_S = {"200": 1, "404": 0.01, "500": 0.0001}
+_WORKLOAD_TYPES = {"ReplicaSet": "deployment", "StatefulSet": "statefulset", "DaemonSet": "daemonset", "Job": "CronJob"}
+_STATE_METRICS = {"job": "kube-state-metrics", "service": "kube-state-metrics", "instance": "10.244.0.200:8080"}
+_TRAEFIK = {"job": "traefik", "instance": "10.244.0.7:9100"}
 
 
-def count_nodes(applications: int) -> int:
-    """Return how many nodes the pods of these applications need."""
-    return max(3, applications * PODS // _PODS_PER_NODE)
+class _Life(NamedTuple):
+    """A pod that exists at some time."""
+
+    name: str
+    owner: str
+    workload: str
+    started: int
+    stopped: int
+    deleted: int
 
 
-def list_series(applications: int, now: int, pods: int = PODS) -> Iterator[Series]:
-    """Yield the series of the nodes, the claims and so many pods of each application, with their last sample now."""
-    nodes = count_nodes(applications)
-    node_times = _list_times(now, NODE_INTERVAL_S)
-    pod_times = _list_times(now, POD_INTERVAL_S)
-    for node in range(nodes):
-        yield from _list_node_series(node, node_times)
-    for number in range(applications):
-        places = [(number * PODS + index) % nodes for index in range(pods)]
-        for index, node in enumerate(places):
-            pod = build_pod(number, index, node)
-            yield from _list_cadvisor_series(pod, node, pod_times)
-            yield from _list_state_series(pod, pod_times)
-        if number % 3 == 0:
-            yield from _list_volume_series(name_of(number), places[0], pod_times)
+def list_series(applications: int, until: int = NOW_S, interval_s: int = 30) -> Iterator[Series]:
+    """Yield the series of a cluster with this many applications."""
+    times = range(_FIRST_SCRAPE_S, until, interval_s)
+    schedules = {}
+    yield Series("traefik_config_reloads_total", _TRAEFIK, range(times.start, until, 30))  # a gap would be an outage
+    for item in build_world(applications):
+        match item["kind"]:
+            case "Node":
+                yield from _list_node_series(item, times)
+            case "PersistentVolumeClaim":
+                yield from _list_volume_series(item, times)
+            case "Application":
+                yield from _list_request_series(item, times)
+            case "Ingress":
+                (rule,) = item["spec"]["rules"]
+                yield Series("probe_success", {"job": "blackbox", "instance": f"https://{rule['host']}"}, times)
+            case "CronJob":
+                schedules[item["metadata"]["name"]] = item["spec"]["schedule"]
+            case "Pod":
+                for life in _list_lives(item, schedules, times):
+                    yield from _list_running_series(item, life, _clip(times, life.started, life.stopped))
+                    yield from _list_state_series(item, life, _clip(times, life.started, life.deleted))
 
 
-def _list_times(now: int, interval_s: int) -> Times:
-    past = range(now - _PAST_S, now - _RECENT_S, interval_s)
-    recent = range(now - _RECENT_S, now + 1, _RECENT_INTERVAL_S)
-    return (*past, *recent)
+def _clip(times: range, start: int, end: int) -> range:
+    return times[bisect_left(times, start) : bisect_left(times, end)]
 
 
-def _list_node_series(node: int, times: Times) -> Iterator[Series]:
+def _list_lives(pod: Object, schedules: dict[str, str], times: range) -> Iterator[_Life]:
+    """Yield a pod and those that it replaced. A CronJob's first pod takes its schedule, and stands for all its runs."""
+    name = pod["metadata"]["name"]
+    (owner,) = pod["metadata"]["ownerReferences"]
+    workload = owner["name"].rpartition("-")[0]
+    if owner["kind"] == "ReplicaSet":
+        rollouts = list_rollouts(workload)
+        _, *ends = (*rollouts.values(), times.stop)
+        for (revision, start), end in zip(rollouts.items(), ends, strict=True):
+            replica_set = f"{workload}-{revision}"
+            yield _Life(name.replace(owner["name"], replica_set), replica_set, workload, start, end, end)
+    elif owner["kind"] != "Job":
+        start = int(datetime.fromisoformat(pod["status"]["startTime"]).timestamp())
+        yield _Life(name, owner["name"], owner["name"], start, times.stop, times.stop)
+    elif schedule := schedules.pop(workload, ""):
+        runs = list_runs(schedule, times.start, times.stop)
+        for start in runs:
+            job = f"{workload}-{start // 60}"
+            yield _Life(f"{job}-{pick_suffix(job)}", job, workload, start, start + RUN_S, start + KEPT_JOBS * runs.step)
+
+
+def _list_running_series(pod: Object, life: _Life, times: range) -> Iterator[Series]:
+    """Yield the CPU and memory of a pod's containers, and `up` if the pod is scraped itself."""
+    own = {"namespace": pod["metadata"]["namespace"], "pod": life.name}
+    node = pod["spec"]["nodeName"]
+    kubelet = {"job": "kubelet", "metrics_path": "/metrics/cadvisor", "node": node, "instance": f"{node}:10250"}
+    for container in pod["spec"]["containers"]:
+        cgroup = f"/kubepods/burstable/{hash_text(life.name + container['name'])}"
+        labels = kubelet | own | {"container": container["name"], "image": container["image"], "id": cgroup}
+        load = 1 + pick_number(cgroup, 8)
+        cpu = Curve(0, per_second=0.01 * load, noise=0.1 * load, resolution=1e-6)
+        memory = Curve(12 * load * _MIB, noise=load * _MIB, resolution=4096)
+        yield Series("container_cpu_usage_seconds_total", labels | {"cpu": "total"}, times, cpu)
+        yield Series("container_memory_working_set_bytes", labels, times, memory)
+        if "ports" in container:
+            yield Series("up", own | {"job": life.workload, "instance": f"{life.name}:9090"}, times)
+
+
+def _list_state_series(pod: Object, life: _Life, times: range) -> Iterator[Series]:
+    """Yield a pod's series from kube-state-metrics, and that of the chart's owner rule."""
+    kind = pod["metadata"]["ownerReferences"][0]["kind"]
+    own = {"namespace": pod["metadata"]["namespace"], "pod": life.name}
+    state = _STATE_METRICS | own | {"uid": hash_text(life.name)[:32]}
+    owner = {"owner_kind": kind, "owner_name": life.owner, "owner_is_controller": "true"}
+    workload = {"workload": life.workload, "workload_type": _WORKLOAD_TYPES[kind]}
+    yield Series("kube_pod_owner", state | owner, times)
+    yield Series("kube_pod_start_time", state, times, Curve(life.started))
+    yield Series("namespace_workload_pod:kube_pod_owner:relabel", own | workload, times)
+    for field, prefix in (("containerStatuses", "kube_pod"), ("initContainerStatuses", "kube_pod_init")):
+        for status in pod["status"][field]:
+            labels = state | {"container": status["name"]}
+            yield Series(f"{prefix}_container_status_restarts_total", labels, times, Curve(status["restartCount"]))
+
+
+def _list_node_series(node: Object, times: range) -> Iterator[Series]:
     """Yield the series about a node from node-exporter and kube-state-metrics, and `up` of the node's targets."""
-    manifest = build_node(node)
-    name = manifest["metadata"]["name"]
-    kernel = manifest["status"]["nodeInfo"]["kernelVersion"]
-    exporter = _label_exporter(node)
-    info = {"node": name, "internal_ip": _address_of(node), "kernel_version": kernel}
-    uname = {"nodename": name, "release": kernel, "sysname": "Linux", "machine": "x86_64"}
-    yield Series("kube_node_info", _STATE_METRICS | info, times)
-    yield Series("node_uname_info", exporter | uname, times)
-    yield Series("node_boot_time_seconds", exporter, times, Curve(times[0] - HOUR_S))
+    name = node["metadata"]["name"]
+    address = node["status"]["addresses"][0]["address"]
+    exporter = {"job": "node-exporter", "instance": f"{address}:9100"}
+    yield Series("kube_node_info", _STATE_METRICS | {"node": name, "internal_ip": address}, times)
+    yield Series("node_uname_info", exporter | {"nodename": name}, times)
+    yield Series("node_boot_time_seconds", exporter, times, Curve(NOW_S - 30 * DAY_S))
     yield Series("node_memory_MemTotal_bytes", exporter, times, Curve(64 * _GIB))
-    yield Series("node_memory_MemAvailable_bytes", exporter, times, Curve(30 * _GIB, noise=_GIB))
-    for target in (exporter, _label_kubelet(node, "/metrics"), _label_kubelet(node, "/metrics/cadvisor")):
-        yield Series("up", target, times)
-    for core in range(int(manifest["status"]["capacity"]["cpu"])):
-        for mode, part in _MODES.items():
-            labels = exporter | {"cpu": str(core), "mode": mode}
-            yield Series("node_cpu_seconds_total", labels, times, Curve(HOUR_S * part, part, noise=10 * part))
+    yield Series("node_memory_MemAvailable_bytes", exporter, times, Curve(30 * _GIB, noise=_GIB, resolution=4096))
+    for job in ("node-exporter", "kubelet", "cadvisor", "probes", "cilium"):
+        yield Series("up", exporter | {"job": job}, times)
+    if CONTROL_PLANE in node["metadata"]["labels"]:
+        yield Series("up", {"job": "apiserver", "instance": f"{address}:6443"}, times)
+    for core in range(int(node["status"]["capacity"]["cpu"])):
+        for mode, part in _CPU_MODES.items():
+            seconds = Curve(DAY_S * part, per_second=part, noise=3 * part, resolution=0.01)
+            yield Series("node_cpu_seconds_total", exporter | {"cpu": str(core), "mode": mode}, times, seconds)
     for device, fstype, mountpoint, gib in _FILE_SYSTEMS:
         labels = exporter | {"device": device, "fstype": fstype, "mountpoint": mountpoint}
-        yield from _list_file_system_series(labels, gib * _GIB, node, times)
+        yield from _list_file_system_series(labels, gib * _GIB, times)
 
 
-def _list_file_system_series(labels: dict[str, str], size: int, node: int, times: Times) -> Iterator[Series]:
-    available = size // 2 - node * _MIB  # file systems with equal numbers could be taken for one
+def _list_file_system_series(labels: Labels, size: int, times: range) -> Iterator[Series]:
+    available = size // 2 - pick_number(labels["instance"], size // 4)  # equal file systems could be taken for one
     reserved = size // 20
     yield Series("node_filesystem_size_bytes", labels, times, Curve(size))
-    yield Series("node_filesystem_free_bytes", labels, times, Curve(available + reserved, noise=_MIB))
-    yield Series("node_filesystem_avail_bytes", labels, times, Curve(available, noise=_MIB))
+    yield Series("node_filesystem_free_bytes", labels, times, Curve(available + reserved, per_second=-10))
+    yield Series("node_filesystem_avail_bytes", labels, times, Curve(available, per_second=-10))
     yield Series("node_filesystem_readonly", labels, times, Curve(0))
 
 
-def _list_cadvisor_series(pod: Object, node: int, times: Times) -> Iterator[Series]:
-    """Yield CPU and memory of a pod's container, of its pause container, and of the whole pod."""
-    (container,) = pod["spec"]["containers"]
-    own = _label_pod(pod)
-    target = _label_kubelet(node, "/metrics/cadvisor") | {"namespace": own["namespace"], "pod": own["pod"]}
-    cgroup = f"/kubepods/burstable/pod{own['uid']}"
-    main = _label_container(cgroup, container["image"]) | {"container": container["name"]}
-    pause = _label_container(cgroup, "registry.k8s.io/pause:3.10")
-    busy = (Curve(100, 0.05, noise=1), Curve(100 * _MIB, noise=10 * _MIB))
-    idle = (Curve(0.03), Curve(_MIB // 4))
-    for labels, (cpu, memory) in ((main, busy), (pause, idle), ({"id": cgroup}, busy)):
-        yield Series("container_cpu_usage_seconds_total", target | labels | {"cpu": "total"}, times, cpu)
-        yield Series("container_memory_working_set_bytes", target | labels, times, memory)
-
-
-def _list_state_series(pod: Object, times: Times) -> Iterator[Series]:
-    """Yield a pod's owner and restarts from kube-state-metrics, and the series of the chart's owner rule."""
-    (owner,) = pod["metadata"]["ownerReferences"]
-    (status,) = pod["status"]["containerStatuses"]
-    own = _label_pod(pod)
-    owned = {"owner_kind": owner["kind"], "owner_name": owner["name"], "owner_is_controller": "true"}
-    workload = {"workload": pod["metadata"]["labels"]["app"], "workload_type": "deployment"}
-    rule = {"namespace": own["namespace"], "pod": own["pod"], **workload}
-    container = _STATE_METRICS | own | {"container": status["name"]}
-    yield Series("kube_pod_owner", _STATE_METRICS | own | owned, times)
-    yield Series("namespace_workload_pod:kube_pod_owner:relabel", rule, times)
-    yield Series("kube_pod_container_status_restarts_total", container, times, Curve(status["restartCount"]))
-
-
-def _list_volume_series(claim: str, node: int, times: Times) -> Iterator[Series]:
-    labels = _label_kubelet(node, "/metrics") | {"namespace": claim, "persistentvolumeclaim": claim}
+def _list_volume_series(claim: Object, times: range) -> Iterator[Series]:
+    name = claim["metadata"]["name"]
+    labels = {"job": "kubelet", "namespace": claim["metadata"]["namespace"], "persistentvolumeclaim": name}
     size = 10 * _GIB
-    used = _GIB + int(_hash(claim)[:8], 16)
+    used = _GIB + pick_number(name, 4 * _GIB)
     yield Series("kubelet_volume_stats_capacity_bytes", labels, times, Curve(size))
-    yield Series("kubelet_volume_stats_used_bytes", labels, times, Curve(used))
-    yield Series("kubelet_volume_stats_available_bytes", labels, times, Curve(size - used))
+    yield Series("kubelet_volume_stats_used_bytes", labels, times, Curve(used, per_second=100))
+    yield Series("kubelet_volume_stats_available_bytes", labels, times, Curve(size - used, per_second=-100))
 
 
-def _label_pod(pod: Object) -> dict[str, str]:
-    name = pod["metadata"]["name"]
-    uid = UUID(_hash(name)[:32])
-    return {"namespace": pod["metadata"]["namespace"], "pod": name, "uid": str(uid)}
-
-
-def _label_container(cgroup: str, image: str) -> dict[str, str]:
-    name = _hash(cgroup + image)
-    return {"id": f"{cgroup}/{name}", "name": name, "image": image}
-
-
-def _label_kubelet(node: int, path: str) -> dict[str, str]:
-    return {
-        "job": "kubelet",
-        "service": "monitoring-kubelet",
-        "endpoint": "https-metrics",
-        "instance": f"{_address_of(node)}:10250",
-        "metrics_path": path,
-        "node": build_node(node)["metadata"]["name"],
-    }
-
-
-def _label_exporter(node: int) -> dict[str, str]:
-    return {
-        "job": "node-exporter",
-        "service": "monitoring-prometheus-node-exporter",
-        "endpoint": "http-metrics",
-        "instance": f"{_address_of(node)}:9100",
-        "namespace": "monitoring",
-        "pod": f"monitoring-prometheus-node-exporter-{node:05}",
-        "container": "node-exporter",
-    }
-
-
-def _address_of(node: int) -> str:
-    return f"10.0.{node // 250}.{node % 250 + 1}"
-
-
-def _hash(text: str) -> str:
-    return sha256(text.encode()).hexdigest()
+def _list_request_series(application: Object, times: range) -> Iterator[Series]:
+    namespace = application["spec"]["destination"]["namespace"]
+    service = f"{namespace}-{application['metadata']['name']}-http-80@kubernetesgateway"
+    for code, rate in _REQUESTS_PER_S.items():
+        labels = _TRAEFIK | {"service": service, "protocol": "http", "method": "GET", "code": code}
+        duration = Curve(0, per_second=rate / 20, resolution=1e-6)
+        yield Series("traefik_router_requests_total", labels, times, Curve(0, per_second=rate, noise=10 * rate))
+        yield Series("traefik_router_request_duration_seconds_sum", labels, times, duration)

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import msgspec
 
+from benchmarks.application import SHARED_NAMESPACE
 from benchmarks.costs import measure
 from benchmarks.facts import build_facts
 from benchmarks.world import list_approved
@@ -59,7 +60,7 @@ def create_site_about(facts: FactSet, folder: Path) -> Path:
     measure([BIN / "kubefolio", "init", site, "--from", snapshot, *answers], folder, environment_of(folder))
     config = site / "mkdocs.yml"
     config.write_text(config.read_text("utf-8").replace("max_age: 24h", "max_age: 5200w"), "utf-8")
-    approved = ", ".join(list_approved(len(facts.deployments.known)))
+    approved = ", ".join([SHARED_NAMESPACE, *list_approved(len(facts.argocd_applications.known))])
     (site / "public.yml").write_text(f"names:\n  publish: [{approved}]\n  others: alias\n", "utf-8")
     (site / "claims.yml").write_text(CLAIMS, "utf-8")
     (site / "history.jsonl").write_bytes(encode_lines(_invent_year(facts)))

@@ -1,35 +1,79 @@
-"""Read Prometheus once, as a build does: `python -m benchmarks.read_usage URL TIME APPLICATIONS NODES`.
+"""Read Prometheus in rounds, as the builder of a private site does, in a process that `benchmarks.usage` starts.
 
 Earlier commits run this module too, so it only imports what they have.
 """
 
 from __future__ import annotations
 
+import inspect
 import re
 import sys
 from collections.abc import Iterable, Iterator
-from datetime import UTC, datetime
+from datetime import timedelta
+from pathlib import Path
+from typing import Any, NamedTuple
 
-from benchmarks.facts import read_objects
-from benchmarks.world import build_world
+import msgspec
+
+from benchmarks.facts import NOW, read_objects
+from benchmarks.query_costs import QueryCost, Server
+from benchmarks.world import build_world, count_nodes
+from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import QUERIES
 from kubefolio.model.zones import locate
+from kubefolio.pipeline.callbacks import ignore
+from kubefolio.pipeline.recording.history import write_uptime
+from kubefolio.pipeline.recording.recall import recall_uptime
+from kubefolio.pipeline.recording.traffic import keep_traffic
+from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources import prometheus
 
+ROUND_S = 900
+_HAS_CACHE = "cache_dir" in inspect.signature(prometheus.read).parameters
 _USAGE = re.compile(r"\b(container_(cpu|memory)|node_(cpu_seconds|memory|filesystem)|kubelet_volume|kube_pod)_")
 """A query that names such a metric is a usage query."""
 
 
-def read_usage(url: str, now: int, applications: int, nodes: int) -> None:
-    """Ask all queries, with the cluster's facts at hand. Exit with an error if an answer is lacking."""
-    cluster = locate(read_objects(build_world(applications, nodes)))
-    settings = prometheus.PrometheusSettings(url=url, timeout_s=600)
-    at = datetime.fromtimestamp(now, UTC)
-    fields = prometheus.read(settings, QUERIES, at, lambda _: None, cluster=cluster)
-    if faults := list(list_faults(fields["queries"].known, applications, nodes)):
-        raise SystemExit("\n".join(faults))
+class Round(NamedTuple):
+    """What one reading cost Prometheus."""
+
+    cpu_s: float
+    queries: list[QueryCost]
+
+    @property
+    def samples(self) -> int:
+        """Return the samples of all queries."""
+        return sum(query.samples for query in self.queries)
+
+    @property
+    def most_samples(self) -> int:
+        """Return the samples of the largest query."""
+        return max(query.samples for query in self.queries)
+
+
+def read_rounds(server: Server, applications: int, later_rounds: int, folder: Path) -> Iterator[Round]:
+    """Ask all queries every 15 minutes, with a history and a cache in a folder. Exit if an answer is lacking."""
+    world = list(build_world(applications))
+    aliases = AliasSettings(key_file=str(folder / "key"))
+    settings = Settings(edition="private", history=str(folder / "history.jsonl"), aliases=aliases)
+    source = prometheus.PrometheusSettings(url=server.url, timeout_s=server.timeout_s)
+    cache: dict[str, Any] = {"cache_dir": folder / "answers"} if _HAS_CACHE else {}
+    if not _HAS_CACHE:
+        later_rounds = min(later_rounds, 2)  # they all cost the same
+    for number in range(1 + later_rounds):
+        now = NOW + timedelta(seconds=number * ROUND_S)
+        cluster = read_objects(world, now)
+        memory = recall_uptime(settings, ignore, cluster)
+        before_s = server.count_cpu_s()
+        fields = prometheus.read(source, QUERIES, now, ignore, cluster=locate(cluster), memory=memory, **cache)
+        yield Round(server.count_cpu_s() - before_s, server.take_queries())
+        facts = msgspec.structs.replace(cluster, **fields)
+        if faults := list(list_faults(facts.queries.known, applications, count_nodes(applications))):
+            raise SystemExit("\n".join(faults))
+        keep_traffic(settings, facts)
+        write_uptime(settings.history, facts)
 
 
 def list_faults(results: Iterable[QueryResult], applications: int, nodes: int) -> Iterator[str]:
@@ -48,5 +92,12 @@ def list_faults(results: Iterable[QueryResult], applications: int, nodes: int) -
             yield f"The query {name} has {counts.get(name, 0)} series instead of {expected}"
 
 
+def _main() -> None:
+    _, url, query_log, timeout_s, applications, later_rounds, result = sys.argv
+    server = Server(url, Path(query_log), float(timeout_s))
+    rounds = read_rounds(server, int(applications), int(later_rounds), Path(result).parent)
+    Path(result).write_bytes(msgspec.json.encode(list(rounds)))
+
+
 if __name__ == "__main__":
-    read_usage(sys.argv[1], *map(int, sys.argv[2:]))
+    _main()

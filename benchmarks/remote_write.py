@@ -2,26 +2,31 @@
 
 from __future__ import annotations
 
-import math
-import re
+import json
 import struct
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import cache
+from functools import cache, lru_cache
 from http import HTTPStatus
 from pathlib import Path
+from random import Random
 from typing import NamedTuple
 
 import urllib3
 
+from benchmarks.query_costs import Server
 from tests.real.servers.prometheus import running_prometheus
 
 _FLAGS = (
     "--web.enable-remote-write-receiver",
     "--storage.tsdb.min-block-duration=30d",  # it accepts old samples, and compacts nothing while it's measured
-    "--query.timeout=10m",  # a query that times out is asked again, and would count twice
+    "--query.timeout=10m",
+    "--web.enable-lifecycle",
 )
 _REQUEST_BYTES = 1_000_000
+_VALUE_BYTES = 8
+_SAMPLE_HEAD_BYTES = 3
+"""A sample's tag and length, and the tag of its value."""
 _MORE = 0x80
 """In a varint, this bit says that another byte follows."""
 _SNAPPY_LITERAL = 0xFC
@@ -29,11 +34,13 @@ _SNAPPY_LITERAL = 0xFC
 
 
 class Curve(NamedTuple):
-    """The values of a series: a level that grows, and whole numbers of noise around it."""
+    """The values of a series: a level that grows, and noise on top of it."""
 
     level: float
     per_second: float = 0
     noise: float = 0
+    resolution: float = 1
+    """Each value is a multiple of this."""
 
 
 class Series(NamedTuple):
@@ -41,32 +48,28 @@ class Series(NamedTuple):
 
     name: str
     labels: Mapping[str, str]
-    times: tuple[int, ...]
+    times: range
     """In seconds, oldest first."""
     curve: Curve = Curve(1)
 
 
 @contextmanager
-def serving_series(folder: Path, series: Iterable[Series]) -> Iterator[str]:
-    """Run a Prometheus that has these series, and yield its URL."""
+def serving_series(folder: Path, series: Iterable[Series]) -> Iterator[Server]:
+    """Run a Prometheus that has these series, and logs its queries."""
     with running_prometheus(folder, "# EOF\n", *_FLAGS) as server:
         request = bytearray()
         for one in series:
-            request += _encode_field(1, _encode_series(one))
+            if one.times:
+                request += _encode_field(1, _encode_series(one))
             if len(request) > _REQUEST_BYTES:
                 _send(server.url, request)
                 request.clear()
         if request:
             _send(server.url, request)
-        yield server.url
-
-
-def count_work(url: str) -> tuple[float, float]:
-    """Return the CPU seconds and the queries of a Prometheus so far."""
-    text = urllib3.request("GET", f"{url}/metrics", timeout=60).data.decode()
-    cpu_s = re.findall(r"^process_cpu_seconds_total (.+)", text, re.MULTILINE)
-    queries = re.findall(r'^prometheus_http_requests_total\{.*"/api/v1/query.*\} (.+)', text, re.MULTILINE)
-    return sum(map(float, cpu_s)), sum(map(float, queries))
+        query_log = folder / "queries.log"
+        (folder / "prometheus.yml").write_text(json.dumps({"global": {"query_log_file": str(query_log)}}), "utf-8")
+        urllib3.request("POST", f"{server.url}/-/reload", timeout=60)
+        yield Server(server.url, query_log)
 
 
 def _send(url: str, request: bytearray) -> None:
@@ -90,17 +93,37 @@ def _encode_label(name: str, value: str) -> bytes:
     return _encode_field(1, label)
 
 
+def _encode_samples(times: range, curve: Curve) -> bytearray:
+    """Return the samples of a TimeSeries message. They have one length, so a slice sets the same byte of each."""
+    count = len(times)
+    samples = bytearray(_encode_zeros(times))
+    sample_bytes = len(samples) // count
+    values = _encode_values(curve, times.step, 1 << count.bit_length())  # series of similar lengths share them
+    for byte in range(_VALUE_BYTES):
+        samples[_SAMPLE_HEAD_BYTES + byte :: sample_bytes] = values[byte : count * _VALUE_BYTES : _VALUE_BYTES]
+    return samples
+
+
+@lru_cache
+def _encode_zeros(times: range) -> bytes:
+    return b"".join(map(_encode_zero, times))
+
+
 @cache
-def _encode_samples(times: tuple[int, ...], curve: Curve) -> bytes:
-    """Return the samples of a TimeSeries message. Many series have the same samples."""
-    samples = []
-    for at in times:
-        growth = curve.per_second * (at - times[0])
-        noise = round(curve.noise * math.sin(at))
-        value = b"\x09" + struct.pack("<d", curve.level + growth + noise)
-        timestamp = b"\x10" + _encode_varint(at * 1000)
-        samples.append(_encode_field(2, value + timestamp))
-    return b"".join(samples)
+def _encode_zero(at: int) -> bytes:
+    """Return a sample with the value 0."""
+    value = b"\x09" + bytes(_VALUE_BYTES)
+    timestamp = b"\x10" + _encode_varint(at * 1000)
+    return _encode_field(2, value + timestamp)
+
+
+@lru_cache(maxsize=1024)
+def _encode_values(curve: Curve, step_s: int, count: int) -> bytes:
+    if not (curve.per_second or curve.noise):
+        return struct.pack("<d", curve.level) * count
+    dice = Random(0)  # noqa: S311  # the same noise every time
+    exact = (curve.level + curve.per_second * step_s * step + curve.noise * dice.random() for step in range(count))
+    return struct.pack(f"<{count}d", *(value // curve.resolution * curve.resolution for value in exact))
 
 
 def _encode_field(number: int, content: bytes) -> bytes:

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import tempfile
 import time
-from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
-from itertools import chain
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
 from benchmarks.costs import take_turns
-from benchmarks.facts import read_objects
+from benchmarks.facts import NOW, read_objects
 from benchmarks.figures import Figure
-from benchmarks.metrics import HOUR_S, POD_INTERVAL_S, list_series
-from benchmarks.remote_write import Curve, Series, count_work, serving_series
+from benchmarks.metrics import list_series
+from benchmarks.query_costs import Server
+from benchmarks.remote_write import serving_series
 from benchmarks.table import Line, Report, share
-from benchmarks.world import build_objects, name_of
+from benchmarks.world import build_world
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.past.uptime_history import Memory
@@ -28,9 +27,8 @@ from kubefolio.sources import prometheus
 APPLICATIONS = 1000
 FEW = 30
 AIM_PERCENT = 10
-_DAYS = 8
-_ANSWERS = (("GET", 200), ("POST", 200), ("GET", 404))
-"""Each route has a series for each of these. Every tenth has server errors too."""
+_INTERVAL_S = 1800
+"""At 30 s, a week of so many applications would be a billion samples."""
 
 
 class _Reading(NamedTuple):
@@ -42,20 +40,18 @@ class _Reading(NamedTuple):
 
 def measure_traffic(report: Report, folder: Path, rounds: int) -> None:
     """Add the lines about traffic."""
-    now = datetime.now(UTC)
-    now_s = round(now.timestamp())
-    series = chain(_list_traefik_series(now_s), list_series(APPLICATIONS, now_s, pods=1))
-    with serving_series(folder / "prometheus", series) as url:
-        yesterday = now - timedelta(days=1)
-        few = _build_cluster(FEW)
-        of_few = _read(url, now, (), few, _read(url, yesterday, (), few).traffic)
-        cluster = _build_cluster(APPLICATIONS)
-        known = _read(url, yesterday, (), cluster).traffic
-        today = _read(url, now, (), cluster, known).traffic
+    series = list_series(APPLICATIONS, interval_s=_INTERVAL_S)
+    with serving_series(folder / "prometheus", series) as server:
+        yesterday = NOW - timedelta(days=1)
+        few = read_objects(build_world(FEW))
+        of_few = _read(server, NOW, (), few, _read(server, yesterday, (), few).traffic)
+        cluster = read_objects(build_world(APPLICATIONS))
+        known = _read(server, yesterday, (), cluster).traffic
+        today = _read(server, NOW, (), cluster, known).traffic
         readings = [
-            lambda: _read(url, now, QUERIES, None),
-            lambda: _read(url, now, (), cluster, known),
-            lambda: _read(url, now, (), cluster, today),
+            lambda: _read(server, NOW, QUERIES, None),
+            lambda: _read(server, NOW, (), cluster, known),
+            lambda: _read(server, NOW, (), cluster, today),
         ]
         others_only, new_day, same_day = take_turns(readings, rounds)
     if len(same_day[0].traffic.served) != APPLICATIONS:
@@ -72,36 +68,18 @@ def measure_traffic(report: Report, folder: Path, rounds: int) -> None:
     )
 
 
-def _build_cluster(applications: int) -> FactSet:
-    return read_objects(item for number in range(applications) for item in build_objects(number))
-
-
-def _list_traefik_series(now: int) -> Iterator[Series]:
-    """Yield Traefik's series. Its counters have a sample as often as those of pods."""
-    start = now - _DAYS * 24 * HOUR_S
-    times = tuple(range(start, now, POD_INTERVAL_S))
-    target = {"job": "traefik", "instance": "10.0.0.1:9100"}
-    yield Series("traefik_config_reloads_total", target, tuple(range(start, now, 240)))
-    for metric in ("traefik_router_requests_total", "traefik_router_request_duration_seconds_sum"):
-        for number in range(APPLICATIONS):
-            service = f"{name_of(number)}-{name_of(number)}-http-80@kubernetesgateway"
-            for method, code in _ANSWERS if number % 10 else (*_ANSWERS, ("GET", 502)):
-                labels = target | {"service": service, "protocol": "http", "method": method, "code": str(code)}
-                yield Series(metric, labels, times, Curve(0, per_second=1))
-
-
 def _read(
-    url: str, now: datetime, queries: tuple[Query, ...], cluster: FactSet | None, known: Traffic = NO_TRAFFIC
+    server: Server, now: datetime, queries: tuple[Query, ...], cluster: FactSet | None, known: Traffic = NO_TRAFFIC
 ) -> _Reading:
     """Read Prometheus once. Without a cluster, no traffic is asked for."""
-    source = prometheus.PrometheusSettings(url=url, timeout_s=600)
-    cpu_before, queries_before = count_work(url)
+    source = prometheus.PrometheusSettings(url=server.url, timeout_s=600)
+    cpu_before = server.count_cpu_s()
     began = time.process_time()
     fields = prometheus.read(source, queries, now, ignore, cluster=cluster, memory=Memory(traffic=known))
     own_cpu_s = time.process_time() - began
-    cpu_after, queries_after = count_work(url)
+    cpu_after = server.count_cpu_s()
     traffic = next((result.traffic for result in fields["queries"].known if result.traffic), known)
-    return _Reading(own_cpu_s + cpu_after - cpu_before, queries_after - queries_before, traffic)
+    return _Reading(own_cpu_s + cpu_after - cpu_before, len(server.take_queries()), traffic)
 
 
 if __name__ == "__main__":

@@ -4,24 +4,25 @@ import os
 import random
 import subprocess
 import sys
+from collections import Counter
 from functools import partial
 
 import pytest
+import urllib3
 
 from benchmarks.costs import choose_core, measure, share_core, take_turns
 from benchmarks.earlier import find_last_release, resolve_commit
 from benchmarks.figures import Figure
+from benchmarks.manifests import NOW_S
 from benchmarks.metrics import list_series
-from benchmarks.read_usage import list_faults, read_usage
-from benchmarks.remote_write import serving_series
+from benchmarks.read_usage import ROUND_S, list_faults, read_rounds
+from benchmarks.remote_write import Curve, Series, serving_series
 from benchmarks.table import BEGIN, END, Comparison, Line, Report
-from benchmarks.usage import measure_readings
+from benchmarks.usage import run_rounds
 from benchmarks.world import build_world
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from tests.installing import ROOT
-
-NOW = 1_750_000_000
 
 
 @pytest.mark.parametrize(("rounds", "ranks"), [(1, (1, 1)), (3, (1, 3)), (5, (1, 5)), (9, (2, 8)), (21, (7, 15))])
@@ -138,11 +139,21 @@ def test_an_unknown_commit_gets_one_line():
         resolve_commit("nowhere")
 
 
-def test_series_are_about_the_pods_of_the_cluster_on_their_nodes():
-    pods = [item for item in build_world(4, nodes=3) if item["kind"] == "Pod"]
-    memory = [series.labels for series in list_series(4, NOW) if series.name == "container_memory_working_set_bytes"]
-    places = [(pod["metadata"]["name"], pod["spec"]["nodeName"]) for pod in pods]
-    assert sorted((labels["pod"], labels["node"]) for labels in memory) == sorted(places * 3)
+def test_the_last_scrape_has_the_running_pods_and_earlier_ones_have_those_they_replaced():
+    pods = [item for item in build_world(9) if item["kind"] == "Pod"]
+    running = {pod["metadata"]["name"] for pod in pods if pod["status"]["phase"] == "Running"}
+    memory = [series for series in list_series(9) if series.name == "container_memory_working_set_bytes"]
+    last_scrapes = {series.labels["pod"]: series.times[-1] for series in memory if series.times}
+    assert {pod for pod, at in last_scrapes.items() if at > NOW_S - 30} == running
+    assert {pod["metadata"]["name"] for pod in pods} < last_scrapes.keys()
+    assert sum(pod.startswith("traefik") for pod in last_scrapes) == 6
+    assert {series.times.step for series in memory} == {30}
+
+
+@pytest.mark.parametrize(("layout", "sizes"), [("mixed", [20, 10, 10]), ("shared", [40]), ("separate", [1] * 40)])
+def test_the_layout_says_how_many_applications_share_a_namespace(layout, sizes):
+    accounts = [item for item in build_world(40, layout) if item["kind"] == "ServiceAccount"]
+    assert list(Counter(item["metadata"]["namespace"] for item in accounts).values()) == sizes
 
 
 def test_a_failed_query_is_a_fault_whatever_it_is_about():
@@ -151,9 +162,23 @@ def test_a_failed_query_is_a_fault_whatever_it_is_about():
 
 
 @pytest.mark.real
-def test_reading_the_usage_costs_prometheus_cpu(tmp_path):
-    (cpu_s,) = measure_readings([ROOT], 3, tmp_path, rounds=1)
-    assert cpu_s.median > 0
+def test_prometheus_has_the_written_samples_and_counts_those_it_reads(tmp_path):
+    counter = Series("seconds", {}, range(NOW_S - 90, NOW_S, 30), Curve(5, per_second=1))
+    with serving_series(tmp_path, [counter]) as server:
+        for window, total, samples in (("1h", "105", 3), ("45s", "65", 1)):
+            fields = {"query": f"sum_over_time(seconds[{window}])", "time": NOW_S}
+            answer = urllib3.request("GET", f"{server.url}/api/v1/query", fields=fields).json()
+            assert answer["data"]["result"][0]["value"] == [NOW_S, total]
+            assert [query.samples for query in server.take_queries()] == [samples]
+
+
+@pytest.mark.real
+def test_a_later_round_builds_on_the_first(tmp_path):
+    with serving_series(tmp_path, list_series(3, NOW_S + ROUND_S, interval_s=240)) as server:
+        first, later = run_rounds(ROOT, server, 3, 1, tmp_path)
+    assert first.cpu_s > 0
+    assert 0 < later.samples < first.samples
+    assert len(later.queries) < len(first.queries)
 
 
 @pytest.mark.real
@@ -165,9 +190,9 @@ def test_reading_the_usage_costs_prometheus_cpu(tmp_path):
     ],
 )
 def test_an_empty_answer_stops_the_benchmark(tmp_path, metric, fault):
-    others = (series for series in list_series(3, NOW) if series.name != metric)
-    with serving_series(tmp_path, others) as url, pytest.raises(SystemExit, match=fault):
-        read_usage(url, NOW, applications=3, nodes=3)
+    others = (series for series in list_series(3, interval_s=240) if series.name != metric)
+    with serving_series(tmp_path, others) as server, pytest.raises(SystemExit, match=fault):
+        list(read_rounds(server, 3, 0, tmp_path))
 
 
 @pytest.mark.slow

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from copy import deepcopy
+
 import msgspec
 import pytest
 
-from benchmarks.world import build_pod
+from benchmarks.world import build_world
 from kubefolio.integrations import KINDS
 
 PODS = next(kind for kind in KINDS if kind.field == "pods").shape
@@ -27,7 +29,8 @@ def decode(pods):
     ],
 )
 def test_a_replica_that_differs_keeps_its_own_facts(part, change):
-    pods = [build_pod(1, 1, 1) for _ in range(3)]
+    *_, pod = (item for item in build_world(2) if item["kind"] == "Pod")
+    pods = [deepcopy(pod) for _ in range(3)]
     pods[1][part] |= change
     before, changed, after = PODS.parse_all(decode(pods))
     assert [before, changed, after] == list(map(PODS.parse, decode(pods)))

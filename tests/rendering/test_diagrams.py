@@ -4,7 +4,6 @@ import msgspec
 import pytest
 from bs4 import BeautifulSoup
 
-from benchmarks.facts import build_facts
 from examples.homelab.record import SNAPSHOT
 from kubefolio.compat.diagram import list_lines
 from kubefolio.facts.base import Missing, NotReadError, Reading
@@ -61,7 +60,9 @@ def test_nodes_have_their_role_and_size(example):
 
 
 def test_what_is_not_known_is_dashed():
-    mermaid = write_mermaid(draw_diagram(World(build_facts(3))))
+    spec = {"hostnames": ["shop.example.org"], "rules": [{"backendRefs": [{"name": "shop", "port": 80}]}]}
+    without_gateway = thing("gateway.networking.k8s.io/v1", "HTTPRoute", "shop/shop", spec)
+    mermaid = write_mermaid(draw_diagram(World(cluster(node("a"), served("shop", "a"), [without_gateway]))))
     assert "The internet" not in mermaid
     assert "stroke-dasharray" in mermaid
 
@@ -158,7 +159,7 @@ def test_an_arrow_leads_only_to_those_of_a_shared_box_that_it_reaches(example):
 
 
 def test_a_stack_without_known_software_has_its_applications():
-    assert list(read_layers(draw_stack(build_facts(3))))[:-1] == ["Applications"]
+    assert list(read_layers(draw_stack(cluster(node("a"), served("shop", "a")))))[:-1] == ["Applications"]
 
 
 @pytest.mark.slow

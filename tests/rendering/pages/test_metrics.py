@@ -296,12 +296,12 @@ def test_a_link_to_the_filtered_list_survives_other_addresses():
 
 @pytest.mark.slow
 def test_a_large_cluster_has_a_small_page():
-    facts = add_week(read_objects(build_world(1000, 100)))
+    facts = add_week(read_objects(build_world(1000)))
     traffic = [result for result in read_example().queries.known if result.traffic]
     facts = replace(facts, queries=replace(facts.queries, value=(*facts.queries.known, *traffic)))
     page = show(facts, Site(edition="private", past=record(range(365))))
     assert len(read_rows(page, NODES)) == 100
-    assert [len(read_rows(page, table)) for table in (VOLUMES, "#fit table")] == [10, 10]
+    assert [len(read_texts(page, f"{table} tbody tr")) for table in (VOLUMES, "#fit table")] == [10, 10]
     assert [len(read_charts(page, part)) for part in ("#cluster", "#nodes", "#traffic")] == [6, 15, 1]
     assert len(page.encode()) < 150_000  # which leaves 50 kB for a theme
 

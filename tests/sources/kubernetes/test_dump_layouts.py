@@ -3,6 +3,7 @@
 import json
 import shutil
 import tarfile
+from copy import deepcopy
 from datetime import UTC, datetime
 
 import msgspec
@@ -10,7 +11,7 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
-from benchmarks.world import build_pod
+from benchmarks.world import build_world
 from kubefolio.cli.advice.dump import examine_dump
 from kubefolio.config.environment import find_source
 from kubefolio.facts.factset import FactSet
@@ -199,9 +200,10 @@ def test_a_dump_that_takes_too_much_work_is_refused_until_the_owner_allows_it(tm
 
 
 def test_pods_in_any_order_and_beside_a_broken_one_keep_their_own_facts(tmp_path):
-    pods = [build_pod(number % 3, number, 0) for number in range(9)]
-    pods[4]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2"
-    broken = build_pod(0, 9, 0) | {"status": {"conditions": "none"}}
+    broken, *pods = (deepcopy(item) for item in build_world(2) if item["kind"] == "Pod")
+    pods[-1]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2"
+    pods.sort(key=lambda pod: pod["metadata"]["uid"])
+    broken["status"] = {"conditions": "none"}
     alone = {pod for body in pods for pod in read_objects([body]).pods.value}
     assert set(read(save(tmp_path, {"a.json": pods})).pods.value) == alone
     beside = read(save(tmp_path, {"b.json": [broken]})).pods
