@@ -168,6 +168,18 @@ class DeclaredBackup(msgspec.Struct, frozen=True, omit_defaults=True):
     """Whether it saves the data of another application than the one that declares it."""
 
 
+class DeclaredSchedule(msgspec.Struct, frozen=True, omit_defaults=True):
+    """A backup schedule in Git, of a kind that isn't read from a cluster."""
+
+    tool: Public[str]
+    source: Private[tuple[Untrusted, Untrusted, Untrusted]]
+    """Its kind, namespace and name."""
+    cron: Private[Untrusted]
+    retention: Private[Retention] = ()
+    time_zone: Private[Untrusted | None] = None
+    is_paused: Public[bool] = False
+
+
 class StatedBackups(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """What you know about backups, where no object shows it."""
 

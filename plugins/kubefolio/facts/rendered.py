@@ -3,7 +3,7 @@
 import msgspec
 
 from kubefolio.facts import security, storage
-from kubefolio.facts.backups import ObjectStore
+from kubefolio.facts.backups import DeclaredSchedule, ObjectStore
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.editions import Private, Public
 from kubefolio.facts.network import Service
@@ -43,6 +43,8 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     database_backups: Private[tuple[storage.DatabaseBackup, ...]] = ()
     object_stores: Private[tuple[ObjectStore, ...]] = ()
     replication_sources: Private[tuple[storage.ReplicationSource, ...]] = ()
+    schedules: Private[tuple[DeclaredSchedule, ...]] = ()
 
 
-OBJECT_FIELDS = tuple(field for field in Rendered.__struct_fields__ if field not in ("files", "unrendered", "hashed"))
+_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules")
+OBJECT_FIELDS = tuple(field for field in Rendered.__struct_fields__ if field not in _OWN_FIELDS)

@@ -1,9 +1,9 @@
 """K8up: backups of a namespace's volumes with restic."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Trait
+from kubefolio.facts.backups import CopyMethod, DeclaredBackup, DeclaredSchedule, Destination, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -12,6 +12,7 @@ from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condi
 from kubefolio.integrations.shared.decode import Text, convert
 from kubefolio.integrations.shared.destinations import locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
+from kubefolio.integrations.shared.schedules import read_counts
 
 MOUNTS = "/data/"
 """A backup job mounts each claim below this, by its name."""
@@ -96,6 +97,15 @@ def list_traits(manifest: Manifest) -> Iterator[Trait]:
         yield _ONLY_ANNOTATED
 
 
+def _declare_schedules(manifests: Sequence[Manifest]) -> Iterator[DeclaredSchedule]:
+    """Yield each Schedule that makes backups."""
+    for manifest in manifests:
+        if manifest.is_a("k8up.io", "Schedule") and manifest.get("backup"):
+            source = (manifest.kind, manifest.namespace, manifest.name)
+            retention = read_counts(manifest, "prune.retention", "keepLast", "keepYearly")
+            yield DeclaredSchedule("K8up", source, manifest.text("backup.schedule"), retention)
+
+
 INTEGRATION = Integration(
     name="K8up",
     understood="The snapshots of each volume and where their repository is, but not failures or restores.",
@@ -112,6 +122,7 @@ INTEGRATION = Integration(
     ),
     backup_fields=dict.fromkeys(("k8up_snapshots", "k8up_backups"), mark("K8up's snapshots")),
     unread_schedules="Schedule",
+    declare_schedules=_declare_schedules,
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_traits=list_traits,

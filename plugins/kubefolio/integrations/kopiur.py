@@ -1,9 +1,9 @@
 """kopiur: backups of volumes with Kopia."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup, Destination, Store
+from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Destination, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -12,6 +12,7 @@ from kubefolio.integrations.shared.common import Kind, moment
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import agree_on, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
+from kubefolio.integrations.shared.schedules import read_counts
 
 GROUP = "kopiur.home-operations.com"
 UNRESOLVED = Missing("kopiur doesn't say which volumes its selector found", "not-reported")
@@ -122,6 +123,22 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
         yield DeclaredBackup("kopiur", manifest.kind, manifest.name, claims=claims)
 
 
+def _declare_schedules(manifests: Sequence[Manifest]) -> Iterator[DeclaredSchedule]:
+    """Yield each SnapshotSchedule, with the retention of the policy that it names."""
+    policies = {(each.namespace, each.name): each for each in manifests if each.is_a(GROUP, "SnapshotPolicy")}
+    for manifest in manifests:
+        if manifest.is_a(GROUP, "SnapshotSchedule"):
+            policy = policies.get((manifest.namespace, manifest.text("policyRef.name")))
+            yield DeclaredSchedule(
+                tool="kopiur",
+                source=(manifest.kind, manifest.namespace, manifest.name),
+                cron=manifest.text("schedule.cron"),
+                retention=read_counts(policy, "retention", "keepLatest", "keepAnnual") if policy else (),
+                time_zone=manifest.text("schedule.timezone") or None,
+                is_paused=True in (manifest.get("schedule.suspend"), policy and policy.get("suspend")),
+            )
+
+
 INTEGRATION = Integration(
     name="kopiur",
     understood="The last snapshot of each policy and where its repository is, but not failures or restores.",
@@ -142,6 +159,7 @@ INTEGRATION = Integration(
     backup_fields={"kopiur_policies": mark("kopiur's snapshot policies")},
     destination_fields=("kopiur_repositories", "kopiur_cluster_repositories"),
     unread_schedules="SnapshotSchedule",
+    declare_schedules=_declare_schedules,
     list_backups=list_backups,
     list_backup_schedules=list_backup_schedules,
     declare_backups=declare_backups,

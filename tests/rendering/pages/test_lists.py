@@ -87,8 +87,64 @@ def test_git_alone_lists_its_manifests_and_counts_the_charts_that_were_not_rende
     assert read_rows(facts, "services") == ["wiki | wiki.docs.svc | 80/TCP; target port 3000 | ClusterIP"]
     assert read_rows(facts, "volumes") == ["pages | /data in wiki, read-only | 192.168.7.9:/tank/pages; NFS"]
     assert read_rows(facts, "secrets") == ["login; Secret | wiki, as variables"]
-    assert read_gaps(facts, "images") == ["1 chart or remote base wasn't rendered, so its objects are missing here."]
+    assert read_gaps(facts, "images") == [
+        "1 chart or remote base wasn't rendered, so its objects are missing here.",
+        "To let Helm render the charts, run: kubefolio init --pull-charts",
+    ]
     assert b"swordfish" not in encode_snapshot(facts)
+
+
+def read_release(folder, values, *beside, chart="app-template"):
+    """Return the facts of a remote chart that isn't rendered, and of the objects that are deployed with it."""
+    remote = {"name": chart, "releaseName": "notes", "version": "4.1.1", "repo": "https://charts.example.org"}
+    kustomization = {"namespace": "docs", "resources": ["all.yaml"], "helmCharts": [remote | {"valuesInline": values}]}
+    return read_git(folder, {"notes/kustomization.yaml": [kustomization], "notes/all.yaml": beside})
+
+
+def test_what_a_page_guesses_from_values_is_listed_as_guessed(tmp_path):
+    container = {"image": {"repository": "ghcr.io/example/notes", "tag": "2.4.6"}}
+    persistence = {"pages": {"accessMode": "ReadWriteOnce", "size": "7Gi"}, "old": {"existingClaim": "old"}}
+    values = {"controllers": {"notes": {"containers": {"app": container}}}, "persistence": persistence}
+    claim = thing("v1", "PersistentVolumeClaim", "docs/old", {"resources": {"requests": {"storage": "1Gi"}}})
+    facts = read_release(tmp_path, values, claim)
+    assert read_rows(facts, "images") == ["notes; workload not known | ghcr.io/example/notes:2.4.6; (guessed)"]
+    assert read_rows(facts, "volumes") == ["notes; (guessed) | 7 GiB", "old | 1 GiB"]
+
+
+def test_no_list_makes_up_a_name_that_is_left_to_a_chart(tmp_path):
+    values = {"image": {"tag": "2.4.6"}, "persistence": {"enabled": True, "size": "7Gi"}}
+    facts = read_release(tmp_path, values, chart="notes")
+    assert read_rows(facts, "images")[0].endswith("Version 2.4.6; its chart names the image; (guessed)")
+    assert read_rows(facts, "volumes") == ["Its chart names it; (guessed) | 7 GiB"]
+
+
+def test_a_secret_in_git_without_a_known_user_has_a_private_row(tmp_path):
+    external = thing("external-secrets.io/v1", "ExternalSecret", "docs/mail", {"target": {"name": "postbox"}})
+    facts = read_release(tmp_path, {}, external, thing("v1", "ConfigMap", "docs/theme", {}))
+    assert read_rows(facts, "secrets") == [
+        "postbox; Secret | ExternalSecret mail | Not known",
+        "theme; ConfigMap | Not known",
+    ]
+    published = public(facts, **OPEN)
+    assert b"postbox" not in encode_snapshot(published)
+    assert "pull-charts" not in " ".join(open_lists(World(published, Site())).describe_gaps(["secrets"]))
+
+
+def test_git_alone_lists_the_schedules_of_kopiur_and_k8up(tmp_path):
+    kopiur = "kopiur.home-operations.com/v1alpha1"
+    when = {"cron": "H 2 * * *", "timezone": "Europe/Oslo", "suspend": True}
+    k8up = {"backup": {"schedule": "@daily-random"}, "prune": {"retention": {"keepLast": 5}}}
+    objects = (
+        thing(kopiur, "SnapshotPolicy", "docs/pages", {"retention": {"keepLatest": 3, "keepDaily": 7}}),
+        thing(kopiur, "SnapshotSchedule", "docs/nightly", {"policyRef": {"name": "pages"}, "schedule": when}),
+        thing("k8up.io/v1", "Schedule", "docs/restic", k8up),
+    )
+    facts = read_git(tmp_path, {"apps/wiki/all.yaml": [*wiki(), *objects]})
+    assert read_rows(facts, "schedules") == [
+        "nightly; kopiur backup | Paused; H 2 * * *; Europe/Oslo | The last 3; 7 daily",
+        "restic; K8up backup | @daily-random | The last 5",
+    ]
+    assert read_gaps(facts, "schedules") == []
 
 
 def test_a_variable_in_place_of_an_amount_costs_only_that_amount(tmp_path):

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from kubefolio.facts.backups import DeclaredBackup, Trait
+from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod, Workload
@@ -80,7 +80,9 @@ class Integration:
     """Fields of FactSet that `list_schedules` reads."""
     list_schedules: Callable[[FactSet], Iterable[Schedule]] = _no_evidence
     unread_schedules: str = ""
-    """The kind of its schedules, if kubefolio doesn't read it."""
+    """The kind of its schedules, if kubefolio doesn't read it from a cluster."""
+    declare_schedules: Callable[[Sequence[Manifest]], Iterable[DeclaredSchedule]] = _no_evidence
+    """Finds that kind among an application's manifests."""
 
     safeguard_fields: Mapping[SafeguardKind, str] = field(default_factory=dict)
     """What `list_safeguards` yields, with the field of FactSet that it reads."""

@@ -6,7 +6,7 @@ from kubefolio.core.frozen import frozen
 from kubefolio.facts.backups import Store
 from kubefolio.facts.details import Retention
 from kubefolio.integrations.shared.decode import Text
-from kubefolio.integrations.shared.evidence import Reference
+from kubefolio.integrations.shared.evidence import Manifest, Reference
 
 
 @frozen
@@ -33,3 +33,17 @@ class Schedule:
 def keep_for(age: str | None) -> Retention:
     """Return the retention for a duration. Zero leaves it to the tool's default, which isn't known."""
     return (("age", Text(age)),) if age and age.strip("0hms") else ()
+
+
+def read_counts(manifest: Manifest, path: str, last: str, yearly: str) -> Retention:
+    """Return the retention in keys such as `keepDaily`. Tools differ in their keys for `last` and `yearly`."""
+    keys = {
+        "last": last,
+        "hourly": "keepHourly",
+        "daily": "keepDaily",
+        "weekly": "keepWeekly",
+        "monthly": "keepMonthly",
+        "yearly": yearly,
+    }
+    counts = {rule: manifest.get(f"{path}.{key}") for rule, key in keys.items()}
+    return tuple((rule, Text(str(count))) for rule, count in counts.items() if count and str(count).isdigit())

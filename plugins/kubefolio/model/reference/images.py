@@ -6,10 +6,11 @@ from typing import NamedTuple
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Resources
-from kubefolio.facts.reference import Amount, ImageName, Line, Term
+from kubefolio.facts.reference import Amount, ApplicationId, ImageName, Line, Term
 from kubefolio.facts.rendered import UNKNOWN_REPLICAS
 from kubefolio.facts.workloads import Container
-from kubefolio.model.reference.definition import Column, Listing, remark, show
+from kubefolio.model.guesses import has_guessed_version
+from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS, Runner
 from kubefolio.model.reference.scope import Scope, Subject
 
@@ -18,21 +19,37 @@ _WITHOUT_REPLICAS = ("Job", "CronJob", "Pod")
 
 class _Entry(NamedTuple):
     subject: Subject
-    runner: Runner
-    container: Container
-    has_replicas: bool
+    image: Line
+    runner: Runner | None = None
+    """None for an image that only values or an operator's object name, like `container`."""
+    container: Container | None = None
+    has_replicas: bool = False
+    is_guess: bool = False
 
 
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
+    listed: set[tuple[ApplicationId, str]] = set()
     for runner in scope.runners:
         subject = scope.describe(runner.key)
         kind = runner.key[0]
         has_replicas = kind not in _WITHOUT_REPLICAS and not (scope.git and kind == "DaemonSet")
         for container in (*runner.containers, *runner.init_containers):
-            yield _Entry(subject, runner, container, has_replicas)
+            listed.update((owner, container.image) for owner in subject.applications)
+            yield _Entry(subject, show(ImageName(container.image)), runner, container, has_replicas)
+    for subject, application in scope.list_declared():
+        for image in application.images:
+            if (subject.applications[0], image) not in listed:
+                yield _Entry(subject, show(ImageName(image)), is_guess=application.may_have_more)
+        if has_guessed_version(application) and not any(application.version in image for image in application.images):
+            version = say(mark("Version {0}; its chart names the image"), application.version)
+            yield _Entry(subject._replace(audience="private"), version, is_guess=True)
 
 
 def _read_workload(entry: _Entry) -> Iterator[Line]:
+    if entry.runner is None:
+        yield show(entry.subject.name)
+        yield remark(mark("workload not known"))
+        return
     kind, _, name = entry.runner.key
     replicas = entry.runner.replicas
     yield show(name)
@@ -43,19 +60,28 @@ def _read_workload(entry: _Entry) -> Iterator[Line]:
 
 
 def _read_container(entry: _Entry) -> Iterator[Line]:
-    yield show(entry.container.name)
-    if entry.container in entry.runner.init_containers:
-        yield remark(mark("sidecar") if entry.container.is_sidecar else mark("init container"))
+    if entry.runner and entry.container:
+        yield show(entry.container.name)
+        if entry.container in entry.runner.init_containers:
+            yield remark(mark("sidecar") if entry.container.is_sidecar else mark("init container"))
+
+
+def _read_image(entry: _Entry) -> Iterator[Line]:
+    yield entry.image
+    if entry.is_guess:
+        yield remark(mark("(guessed)"))
 
 
 def _read_requests(entry: _Entry) -> Iterator[Line]:
-    template = entry.runner.template
-    return _describe_resources(entry.container.requests, template.pod_requests if template else None)
+    if entry.runner and entry.container:
+        template = entry.runner.template
+        yield from _describe_resources(entry.container.requests, template.pod_requests if template else None)
 
 
 def _read_limits(entry: _Entry) -> Iterator[Line]:
-    template = entry.runner.template
-    return _describe_resources(entry.container.limits, template.pod_limits if template else None)
+    if entry.runner and entry.container:
+        template = entry.runner.template
+        yield from _describe_resources(entry.container.limits, template.pod_limits if template else None)
 
 
 def _describe_resources(own: Resources, of_pod: Resources | None) -> Iterator[Line]:
@@ -85,7 +111,7 @@ LISTING = Listing[_Entry](
     columns=(
         Column("name", mark("Workload"), _read_workload),
         Column("container", mark("Container"), _read_container),
-        Column("image", mark("Image"), lambda entry: [show(ImageName(entry.container.image))]),
+        Column("image", mark("Image"), _read_image),
         Column("requests", mark("Resource requests"), _read_requests, "audit"),
         Column("limits", mark("Limits"), _read_limits, "audit"),
     ),

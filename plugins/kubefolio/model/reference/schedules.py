@@ -6,6 +6,7 @@ from dataclasses import astuple, replace
 from typing import NamedTuple
 
 from kubefolio.core.language import mark
+from kubefolio.facts.backups import DeclaredSchedule
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
@@ -19,6 +20,7 @@ from kubefolio.model.reference.cron import split_zone, word_cron
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.scope import Scope, Subject
 from kubefolio.model.reference.volumes import describe_store, index_claim_users
+from kubefolio.model.zones import has_only_git
 
 _COUNTS = {
     "last": mark("The last {0}"),
@@ -45,6 +47,7 @@ class _Entry(NamedTuple):
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
     """Yield each schedule once. A tool may run its own as a CronJob, which then tells how it fares."""
     schedules = {each.source: each for tool in INTEGRATIONS for each in tool.list_schedules(scope.facts)}
+    schedules |= {each.source: each for each in map(_describe_declared, scope.schedules)}
     users = index_claim_users(scope) if schedules else {}
     for job in seen(scope.facts.cron_jobs):
         own = _describe_cron_job(job)
@@ -69,9 +72,23 @@ def _describe_cron_job(job: Workload) -> Schedule:
     )
 
 
+def _describe_declared(declared: DeclaredSchedule) -> Schedule:
+    return Schedule(
+        source=Reference(*declared.source),
+        cron=declared.cron,
+        task=f"{declared.tool} backup",
+        time_zone=declared.time_zone,
+        is_paused=declared.is_paused,
+        retention=declared.retention,
+    )
+
+
 def _list_unread(facts: FactSet) -> Iterator[Gap]:
     declared = [each.backups for each in seen(facts.declared_applications) if not isinstance(each.backups, Missing)]
     in_git = {backup.tool for backups in declared for backup in backups}
+    if has_only_git(facts):
+        details = (rendered for each in seen(facts.declared_applications) for rendered in each.details)
+        in_git -= {schedule.tool for rendered in details for schedule in rendered.schedules}
     for tool in INTEGRATIONS:
         is_installed = any(not isinstance(reading.value, Missing) for reading in pick(facts, tool.backup_fields))
         if tool.unread_schedules and (is_installed or tool.name in in_git):

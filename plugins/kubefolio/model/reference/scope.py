@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.facts.backups import DeclaredSchedule
 from kubefolio.facts.base import Missing, Reading, attempt
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import pick
@@ -79,6 +80,7 @@ class Scope:
         self.files: dict[Key, str] = {}
         self.hashed: set[Key] = set()
         """The objects whose names in Git lack the hash that kustomize adds."""
+        self.schedules: list[DeclaredSchedule] = []
         self._owners: dict[Key, dict[ApplicationId, None]] = defaultdict(dict)
 
     def assign(self, owned: Mapping[Application, Iterable[Key]]) -> None:
@@ -103,6 +105,13 @@ class Scope:
         _, namespace, name = key
         owners = self.find_owners(*users) or self.find_owners(key)
         return Subject(namespace, name, owners, self.files.get(key, ""), audience)
+
+    def list_declared(self) -> Iterator[tuple[Subject, Application]]:
+        """From Git alone, yield each application, with the subject for a row that no manifest backs."""
+        for identity, application in self.applications.items():
+            if self.git and application.declared:
+                file = application.declared.application.file
+                yield Subject(application.namespace, application.name, (identity,), file), application
 
     @cached_property
     def runners(self) -> list[Runner]:
@@ -192,6 +201,7 @@ def _open_git(
     for manifests in rendered:
         scope.files |= _index_files(manifests)
         scope.hashed.update(manifests.hashed)
+        scope.schedules += manifests.schedules
     number = members[0].environments[members[0].clusters.index(cluster)]
     for repository in seen(facts.repository):
         scope.environments = repository.shown_environments[number : number + 1]

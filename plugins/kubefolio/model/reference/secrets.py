@@ -17,7 +17,7 @@ from kubefolio.facts.reference import (
     Term,
 )
 from kubefolio.model.ownership import Key
-from kubefolio.model.reference.definition import Column, Listing, remark, show
+from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS
 from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject
 
@@ -87,8 +87,12 @@ def _index_makers(facts: FactSet) -> Mapping[Key, list[Key]]:
 
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
     makers = _index_makers(scope.facts)
-    for key, uses in index_uses(scope).items():
-        subject = describe_used(scope, key, uses)
+    used = index_uses(scope)
+    in_git = [key for key in (*makers, *scope.files) if key[0] in ("Secret", "ConfigMap") and key[2]]
+    for key in dict.fromkeys((*used, *in_git)) if scope.git else used:
+        uses = used.get(key, [])
+        # Without a known user, it may be a hidden application's.
+        subject = describe_used(scope, key, uses) if uses else scope.describe(key, makers[key], "private")
         for maker in makers[key]:
             subject = subject._replace(file=scope.files.get(maker, subject.file))
         lines = dict.fromkeys(_describe_use(scope, user, use) for user, use in uses)
@@ -146,6 +150,6 @@ LISTING = Listing[_Entry](
     columns=(
         Column("name", mark("Secret or ConfigMap"), _read_name),
         Column("source", mark("Made by"), _read_makers, "audit"),
-        Column("users", mark("Used by"), lambda entry: entry.uses, is_essential=True),
+        Column("users", mark("Used by"), lambda entry: entry.uses or [say(mark("Not known"))], is_essential=True),
     ),
 )

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from kubefolio.core.language import mark
@@ -46,6 +46,7 @@ class _Entry(NamedTuple):
     users: _Users
     claim: VolumeClaim | None = None
     location: Location | None = None
+    is_guess: bool = False
 
 
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
@@ -56,7 +57,10 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
         (CLAIM, claim.namespace, claim.name): claim for claim in seen(facts.volume_claims)
     }
     users = index_claim_users(scope)
-    unread = [key for key in users if key not in claims and (scope.git or facts.volume_claims.gap(key[1]))]
+    implied = dict(_list_implied(scope, claims, users))
+    yield from implied.values()
+    only_named = (key for key in users if key not in claims and key not in implied)
+    unread = [key for key in only_named if scope.git or facts.volume_claims.gap(key[1])]
     for key in (*claims, *unread):
         claim = claims.get(key)
         subject = scope.describe(key, (runner.key for runner, _ in users[key]))
@@ -68,6 +72,19 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
                 if volume.location.kind == "hostPath":  # it fails a check
                     subject = subject._replace(audience="audit", rank=FOLDED if runner.key[0] == "DaemonSet" else 1)
                 yield _Entry(subject, scope, [(runner, volume)], location=volume.location)
+
+
+def _list_implied(scope: Scope, written: Container[Key], users: Mapping[Key, _Users]) -> Iterator[tuple[Key, _Entry]]:
+    """Yield the claims on applications' pages that have no manifest, since a chart or an operator makes them."""
+    for of_application, application in scope.list_declared():
+        for claim in application.claims:
+            key = (CLAIM, claim.namespace, claim.name)
+            if key in written:
+                continue
+            mounts = users.get(key, ())
+            owners = scope.find_owners(key, *(runner.key for runner, _ in mounts))
+            subject = Subject(claim.namespace, claim.name, owners, of_application.file)
+            yield key, _Entry(subject, scope, mounts, claim, is_guess=application.may_have_more)
 
 
 def index_claim_users(scope: Scope) -> Mapping[Key, _Users]:
@@ -93,7 +110,12 @@ def _name_claims(scope: Scope, runner: Runner, volume: PodVolume) -> list[str]:
 
 
 def _read_name(entry: _Entry) -> Iterator[Line]:
-    yield show(entry.subject.name)
+    if entry.claim and entry.claim.named_by:
+        yield say(mark("Its chart names it") if entry.claim.named_by == "chart" else mark("Its operator names it"))
+    else:
+        yield show(entry.subject.name)
+    if entry.is_guess:
+        yield remark(mark("(guessed)"))
     if entry.claim and entry.claim.volume:
         yield remark("", Address(entry.claim.volume), audience="private")
 

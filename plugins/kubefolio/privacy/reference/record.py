@@ -13,7 +13,7 @@ _TOKEN = re.compile(r"(?<![a-zA-Z0-9])[0-9a-fA-F][0-9a-fA-F-]{11,}")
 
 
 def record_reference(facts: FactSet) -> tuple[Table, ...]:
-    """Return the lists without their private columns and lines. The names in them still need their aliases."""
+    """Return the lists without their private rows, columns and lines. The names in them still need their aliases."""
     return tuple(map(_record_table, list_tables(facts)))
 
 
@@ -21,6 +21,8 @@ def _record_table(table: Table) -> Table:
     shown = {column.key for column in LISTINGS[table.key].columns if column.audience != "private"}
     rows = []
     for row in table.rows:
+        if row.audience == "private":
+            continue
         cells = (_record_cell(cell) if key in shown else () for key, cell in zip(table.columns, row.cells, strict=True))
         rows.append(replace(row, cells=tuple(cells)))
     return replace(table, rows=tuple(rows))

@@ -15,6 +15,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.reference import ApplicationId, Cell, Code, Line, Reach, Row, Table, Url
 from kubefolio.model.applications import Application
+from kubefolio.model.guesses import count_awaiting_helm
 from kubefolio.model.reach.ports import widest
 from kubefolio.model.reference import LISTINGS, list_tables
 from kubefolio.model.reference.definition import remark, show
@@ -59,6 +60,7 @@ class ShownLists:
         self.rendered_cells: dict[Cell, str] = {}
         """The HTML of each cell so far. Most are on two pages, and many are in every row."""
         self._applications = index_listed(world.facts)
+        self._offers_helm = world.site.is_private and count_awaiting_helm(world.facts) > 0
         tables = list_tables(world.facts) if has_lists(world) else _list_public_anyway(world)
         self.tables = {table.key: self._prepare(table) for table in tables}
 
@@ -110,6 +112,8 @@ class ShownLists:
             )
         elif application and application.may_have_more:
             yield tr("Not all of its manifests were rendered, so objects may be missing here.")
+        if count and self._offers_helm and (application is None or (application.may_have_more and application.charts)):
+            yield tr("To let Helm render the charts, run: {command}", command="kubefolio init --pull-charts")
 
 
 def open_lists(world: World) -> ShownLists:

@@ -20,7 +20,7 @@ _WITH_ROWS = (*RUNNING_KINDS, "Service", "PersistentVolumeClaim")
 
 
 def list_unlisted(world: World, application: Application) -> Iterator[Detail]:
-    """Yield the images and volumes without a row, as of a chart that wasn't rendered, and the other objects by kind."""
+    """Yield the images and volumes without a row, as those in another cluster, and the other objects by kind."""
     lists = open_lists(world)
     lines = (line for row in lists.select("images", application) for cell in row.cells for line in cell)
     with_row = {value.text for line in lines for value in line.values if isinstance(value, ImageName)}

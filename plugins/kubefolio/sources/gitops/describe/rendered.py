@@ -12,14 +12,16 @@ from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, Rendered
 from kubefolio.facts.values import mapping, text
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations import KINDS, Kind
+from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
 from kubefolio.integrations.shared.manifest import parse_manifest
 from kubefolio.sources.gitops.describe import volumes
 from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.storage import to_manifest
 from kubefolio.sources.gitops.files.repository import Build, Obj
 
 _KINDS = {(group, kind.name): kind for kind in KINDS if kind.field in OBJECT_FIELDS for group in kind.groups}
+_WITH_SCHEDULES = [tool for tool in INTEGRATIONS if tool.unread_schedules]
 
 
 def read_rendered(build: Build, place: Place) -> Rendered:
@@ -42,6 +44,8 @@ def read_rendered(build: Build, place: Place) -> Rendered:
             claims = [claim for claim in volumes.claims([obj], (), place) if not claim.named_by]
             facts["volume_claims"] += claims
             files += [(text("PersistentVolumeClaim"), claim.namespace, claim.name, text(obj.file)) for claim in claims]
+    manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
+    facts["schedules"] = [each for tool in _WITH_SCHEDULES for each in tool.declare_schedules(manifests)]
     unrendered = sum(not chart.is_definitions for chart in build.unrendered)
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})

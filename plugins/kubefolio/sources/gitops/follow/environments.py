@@ -270,7 +270,7 @@ def _keep_common_objects(copies: Sequence[DeclaredApplication]) -> tuple[Rendere
     if not each:
         return ()
     common_objects = {}
-    for field in OBJECT_FIELDS:
+    for field in (*OBJECT_FIELDS, "schedules"):
         first, *others = (getattr(rendered, field) for rendered in each)
         common_objects[field] = tuple(fact for fact in first if all(fact in other for other in others))
     return (msgspec.structs.replace(each[0], **common_objects),)
