@@ -93,7 +93,7 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     """If several are shown together; `DeclaredApplication.environments` has their positions."""
     track_record: Public[TrackRecord | None] = None
     """None unless the site shows it."""
-    pulls_charts: Private[bool] = False
+    pulls_charts: Public[bool] = False
     """Whether it was read with the `pull_charts` option."""
 
 
