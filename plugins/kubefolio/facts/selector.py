@@ -1,7 +1,8 @@
 """Label selectors."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Generic, TypeVar
 
 import msgspec
 
@@ -11,6 +12,8 @@ from kubefolio.facts.editions import Name, Public
 TERM = re.compile(r"(?:[^,(]|\([^)]*\))+")
 SET_TERM = re.compile(r"(\S+)\s+(in|notin)\s*\(([^)]*)\)")
 EQUAL_TERM = re.compile(r"([^=!]*)(!=|==?|)(.*)", re.DOTALL)
+
+_T = TypeVar("_T")
 
 
 class Requirement(msgspec.Struct, frozen=True):
@@ -43,9 +46,47 @@ class Selector(msgspec.Struct, frozen=True):
         return not self.match_labels and not self.expressions
 
     def selects(self, labels: Mapping[Untrusted, Untrusted]) -> bool:
-        return all(labels.get(key) == value for key, value in self.match_labels) and all(
-            requirement.holds(labels) for requirement in self.expressions
-        )
+        for key, value in self.match_labels:
+            if labels.get(key) != value:
+                return False
+        return not self.expressions or all(requirement.holds(labels) for requirement in self.expressions)
+
+
+class SelectorIndex(Generic[_T]):
+    """Finds the objects whose selectors match some labels, without trying every selector of the namespace.
+
+    Each selector is stored under the least used label or key that it requires. One that requires none is always tried.
+    """
+
+    def __init__(self, entries: Iterable[tuple[str, Selector, _T]]) -> None:
+        """Index objects, each given after the namespace in which it selects and its selector."""
+        self._entries = list(entries)
+        self._positions: dict[str, dict[object, tuple[int, ...]]] = {}
+        for position, (namespace, selector, _) in enumerate(self._entries):
+            by_label = self._positions.setdefault(namespace, {})
+            for label in _choose_labels(selector, by_label):
+                by_label[label] = (*by_label.get(label, ()), position)
+
+    def find(self, labels: Iterable[tuple[Untrusted, Untrusted]], *namespaces: str) -> Iterator[_T]:
+        """Yield the objects that select these labels, for each namespace in the order in which they were given."""
+        values = dict(labels)
+        for by_label in filter(None, map(self._positions.get, namespaces)):
+            shared = by_label.keys() & {None, *values, *values.items()}
+            for position in sorted({position for label in shared for position in by_label[label]}):
+                _, selector, owner = self._entries[position]
+                if selector.selects(values):
+                    yield owner
+
+
+def _choose_labels(selector: Selector, used: Mapping[object, tuple[int, ...]]) -> list[object]:
+    """Return the least used labels or keys of which a selector requires one; only None if it requires nothing."""
+    choices: list[list[object]] = [[label] for label in selector.match_labels]
+    for requirement in selector.expressions:
+        if requirement.operator == "In":
+            choices.append([(requirement.key, value) for value in requirement.values])
+        elif requirement.operator == "Exists":
+            choices.append([requirement.key])
+    return min(choices, key=lambda labels: sum(len(used.get(label, ())) for label in labels), default=[None])
 
 
 def parse_selector(text: str) -> Selector:

@@ -11,6 +11,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, ListenerSet, Route
 from kubefolio.facts.routing import ParentRef, SecurityPolicy, TargetSelector
+from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.integrations.envoy_metrics import describe_metrics
 from kubefolio.integrations.listeners import index_gateways
 from kubefolio.integrations.shared.addresses import classify_clients
@@ -262,33 +263,37 @@ def _find_policies(
 ) -> Mapping[str, Sequence[SecurityPolicy]]:
     """Return the policies of an object by section; those for all of it have none."""
     by_section = defaultdict[str, list[SecurityPolicy]](list)
-    for policy in _index_policies(facts).get(target.namespace, ()):
-        for reference in policy.targets:
-            if (reference.kind, reference.name) == (kind, target.name):
-                by_section[reference.section].append(policy)
-    for policy, choice in _list_selectors(facts):
-        if choice.kind != kind or not (choice.crosses_namespaces or policy.namespace == target.namespace):
+    for section, policy in _index_policies(facts).get((kind, target.namespace, target.name), ()):
+        by_section[section].append(policy)
+    labels = () if isinstance(target, ListenerSet) else target.labels
+    for policy, choice in _index_selectors(facts).find(labels, target.namespace, "*"):
+        if choice.kind != kind:
             continue
-        if isinstance(target, ListenerSet):  # its labels aren't read
+        if choice.crosses_namespaces or isinstance(target, ListenerSet):
             raise _UnclearError
-        if choice.selector.selects(dict(target.labels)):
-            if choice.crosses_namespaces:
-                raise _UnclearError
-            by_section[""].append(policy)
+        by_section[""].append(policy)
     return by_section
 
 
 @once
-def _index_policies(facts: FactSet) -> Mapping[str, list[SecurityPolicy]]:
-    by_namespace = defaultdict[str, list[SecurityPolicy]](list)
+def _index_policies(facts: FactSet) -> Mapping[tuple[str, str, str], list[tuple[str, SecurityPolicy]]]:
+    """Return each policy after the section that it names, by its target's kind, namespace and name."""
+    by_target = defaultdict[tuple[str, str, str], list[tuple[str, SecurityPolicy]]](list)
     for policy in seen(facts.security_policies):
-        by_namespace[policy.namespace].append(policy)
-    return by_namespace
+        for target in policy.targets:
+            by_target[target.kind, policy.namespace, target.name].append((target.section, policy))
+    return by_target
 
 
 @once
-def _list_selectors(facts: FactSet) -> list[tuple[SecurityPolicy, TargetSelector]]:
-    return [(policy, choice) for policy in seen(facts.security_policies) for choice in policy.selectors]
+def _index_selectors(facts: FactSet) -> SelectorIndex[tuple[SecurityPolicy, TargetSelector]]:
+    entries = []
+    for policy in seen(facts.security_policies):
+        for choice in policy.selectors:
+            namespace = "*" if choice.crosses_namespaces else policy.namespace
+            selector = Selector() if choice.kind == "ListenerSet" else choice.selector  # its labels aren't read
+            entries.append((namespace, selector, (policy, choice)))
+    return SelectorIndex(entries)
 
 
 INTEGRATION = Integration(

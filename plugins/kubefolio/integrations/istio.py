@@ -1,6 +1,5 @@
 """Istio: which pods are in the mesh, and where mutual TLS is required."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
@@ -10,7 +9,7 @@ from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.security import PeerAuthentication
-from kubefolio.facts.selector import Selector
+from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.istio_metrics import describe_metrics
 from kubefolio.integrations.shared.base import Integration
@@ -82,11 +81,10 @@ class _Installation:
         istiods = _ISTIODS.find(facts)
         self._has_istiod = bool(istiods)
         self._root = min((namespace for _, namespace, _ in istiods), default=ROOT_NAMESPACE)
-        self._policies = defaultdict[str, list[PeerAuthentication]](list)
-        """By namespace, the oldest first: of several with one scope, Istio uses that."""
-        policies = seen(facts.peer_authentications)
-        for policy in sorted(policies, key=lambda policy: policy.created_at.timestamp() if policy.created_at else 0):
-            self._policies[policy.namespace].append(policy)
+        policies = list(seen(facts.peer_authentications))
+        # Of several policies with one scope, Istio uses the oldest.
+        policies.sort(key=lambda policy: policy.created_at.timestamp() if policy.created_at else 0)
+        self._policies = SelectorIndex((policy.namespace, policy.selector, policy) for policy in policies)
 
     def find_by_labels(self, workload: Workload) -> Mesh:
         """Return the mesh that the labels of a workload ask for, else those of its namespace."""
@@ -125,14 +123,11 @@ class _Installation:
     def _find_own_policy(self, workload: Workload) -> PeerAuthentication | None:
         if workload.namespace == self._root:
             return None  # Istio ignores policies with a selector there
-        labels = dict(workload.labels)
-        for policy in self._policies[workload.namespace]:
-            if not policy.selector.selects_all and policy.selector.selects(labels):
-                return policy
-        return None
+        selecting = self._policies.find(workload.labels, workload.namespace)
+        return next((policy for policy in selecting if not policy.selector.selects_all), None)
 
     def _find_wide_policy(self, namespace: str) -> PeerAuthentication | None:
-        return next((policy for policy in self._policies[namespace] if policy.selector.selects_all), None)
+        return next((policy for policy in self._policies.find((), namespace) if policy.selector.selects_all), None)
 
     def count_tunnelled(self, pods: Sequence[Pod]) -> int | Missing:
         """Return how many pods of the ambient mesh have a ztunnel that's ready on their node."""

@@ -1,6 +1,7 @@
 """Istio's own Gateways and VirtualServices."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 
 import msgspec
 
@@ -148,15 +149,16 @@ def _read_delegates(namespace: str | None, delegates: list[NamedWire]) -> tuple[
 @once
 def _index_gateways(facts: FactSet) -> Mapping[str, tuple[IstioGateway, Entrance]]:
     gateways = {}
+    find_services = cache(partial(_find_services, facts))  # most Gateways have the same selector
     for gateway in seen(facts.istio_gateways):
         name = f"{gateway.namespace}/{gateway.name}"
-        gateways[name] = (gateway, _build_entrance(facts, name, gateway))
+        gateways[name] = (gateway, _build_entrance(name, gateway, find_services(gateway.selector)))
     return gateways
 
 
-def _build_entrance(facts: FactSet, name: str, gateway: IstioGateway) -> Entrance:
-    """Return a Gateway with the Services of the pods that it selects, in any namespace."""
-    wanted = set(gateway.selector)
+def _find_services(facts: FactSet, selector: Iterable[tuple[Text, Text]]) -> tuple[Service, ...]:
+    """Return the Services of the pods that a Gateway selects, in any namespace."""
+    wanted = set(selector)
     proxies = [workload for workload in seen(facts.deployments, facts.daemon_sets) if wanted <= set(workload.labels)]
 
     def leads_to_proxy(service: Service) -> bool:
@@ -164,12 +166,16 @@ def _build_entrance(facts: FactSet, name: str, gateway: IstioGateway) -> Entranc
         nearby = (proxy for proxy in proxies if proxy.namespace == service.namespace)
         return bool(wanted and labels) and (wanted <= labels or any(labels <= set(proxy.labels) for proxy in nearby))
 
+    return tuple(filter(leads_to_proxy, seen(facts.services)))
+
+
+def _build_entrance(name: str, gateway: IstioGateway, services: tuple[Service, ...]) -> Entrance:
     return Entrance(
         "gateway",
         name,
         hops=(hop("Gateway", gateway),),
-        services=tuple(filter(leads_to_proxy, seen(facts.services))),
-        could_have=lambda target: any(target.service in (value, f"istio-{value}") for _, value in wanted),
+        services=services,
+        could_have=lambda target: any(target.service in (value, f"istio-{value}") for _, value in gateway.selector),
         class_name="istio",
         dns_targets=gateway.dns_targets,
     )

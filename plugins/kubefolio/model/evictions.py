@@ -7,6 +7,7 @@ from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
+from kubefolio.facts.selector import SelectorIndex
 from kubefolio.facts.workloads import DisruptionBudget, Pod
 
 Refusal = tuple[str, ...]
@@ -14,17 +15,20 @@ Refusal = tuple[str, ...]
 
 
 @once
+def index_budgets(facts: FactSet) -> SelectorIndex[DisruptionBudget]:
+    """Return an index that finds disruption budgets by the labels of a pod."""
+    budgets = seen(facts.disruption_budgets)
+    return SelectorIndex((budget.namespace, budget.selector, budget) for budget in budgets if budget.has_selector)
+
+
+@once
 def index_refusals(facts: FactSet) -> Mapping[str, set[Refusal]]:
     """Return the disruption budgets that keep a pod on each node."""
-    budgets = defaultdict(list)
-    for budget in seen(facts.disruption_budgets):
-        if budget.has_selector:
-            budgets[budget.namespace].append(budget)
+    budgets = index_budgets(facts)
     refusals = defaultdict(set)
     for pod in seen(facts.pods):
-        if pod.namespace in budgets and pod.rules and _needs_permission(pod):
-            labels = dict(pod.rules.labels)
-            selecting = [budget for budget in budgets[pod.namespace] if budget.selector.selects(labels)]
+        if pod.rules and _needs_permission(pod):
+            selecting = list(budgets.find(pod.rules.labels, pod.namespace))
             if _is_refused(pod, selecting):
                 refusals[str(pod.node)].add(tuple(f"{budget.namespace}/{budget.name}" for budget in selecting))
     return refusals

@@ -4,11 +4,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from itertools import chain
 
+from kubefolio.facts.base import Untrusted
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
+from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.model.ownership import Key, key_of
 
 _ADDED_LABELS = frozenset(chain.from_iterable(integration.added_pod_labels for integration in INTEGRATIONS))
@@ -22,23 +25,25 @@ def selects(service: Service, workload: Workload) -> bool:
     return bool(labels) and set(labels) <= set(workload.labels)
 
 
-def _list_template_labels(service: Service) -> list[tuple[str, str]]:
+def _list_template_labels(service: Service) -> list[tuple[Untrusted, Untrusted]]:
     """Return a Service's selector without the labels that pods only get once they're created, which templates lack."""
     return [(key, value) for key, value in service.selector if key not in _ADDED_LABELS]
 
 
+def index_template_selectors(services: Iterable[Service]) -> SelectorIndex[Service]:
+    """Return an index that finds Services by the labels of a workload's pod template."""
+    selectors = ((service, tuple(_list_template_labels(service))) for service in services)
+    return SelectorIndex((service.namespace, Selector(labels), service) for service, labels in selectors if labels)
+
+
 def index_selected(services: Iterable[Service], workloads: Iterable[Workload]) -> dict[tuple[str, str], list[Key]]:
     """Return the workloads that each Service selects, by its namespace and name."""
-    by_label = defaultdict[tuple[str, tuple[str, str]], list[Workload]](list)
+    by_name = {(service.namespace, service.name): service for service in services}
+    index = index_template_selectors(by_name.values())
+    selected: dict[tuple[str, str], list[Key]] = {name: [] for name in by_name}
     for workload in workloads:
-        for label in workload.labels:
-            by_label[workload.namespace, label].append(workload)
-    selected: dict[tuple[str, str], list[Key]] = {}
-    for service in services:
-        candidates = [by_label[service.namespace, label] for label in _list_template_labels(service)]
-        with_rarest_label = min(candidates, key=len, default=[])
-        keys = [key_of(workload) for workload in with_rarest_label if selects(service, workload)]
-        selected[service.namespace, service.name] = keys
+        for service in index.find(workload.labels, workload.namespace):
+            selected[service.namespace, service.name].append(key_of(workload))
     return selected
 
 
@@ -61,17 +66,15 @@ def index_pods(facts: FactSet) -> Mapping[Key, tuple[Pod, ...]]:
 
 def index_selected_owners(facts: FactSet) -> dict[tuple[str, str], list[Key]]:
     """Return, for each Service, the owners of the selected pods that have no workload, such as a database Cluster."""
-    by_namespace = defaultdict[str, list[tuple[Key, set[tuple[str, str]]]]](list)
+    services = seen(facts.services)
+    index = index_pod_selectors(services)
+    selected: dict[tuple[str, str], list[Key]] = {(service.namespace, service.name): [] for service in services}
     for key, pods in index_pods(facts).items():
         for pod in pods:
             if pod.labels and not pod.is_finished:
-                by_namespace[pod.namespace].append((key, set(pod.labels)))
-    selected: dict[tuple[str, str], list[Key]] = {}
-    for service in seen(facts.services):
-        candidates = by_namespace[service.namespace] if service.selector else []
-        keys = [key for key, labels in candidates if labels.issuperset(service.selector)]
-        selected[service.namespace, service.name] = list(dict.fromkeys(keys))
-    return selected
+                for service in index.find(pod.labels, pod.namespace):
+                    selected[service.namespace, service.name].append(key)
+    return {service: list(dict.fromkeys(keys)) for service, keys in selected.items()}
 
 
 @once

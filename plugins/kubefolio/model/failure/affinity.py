@@ -6,15 +6,13 @@ Pods on a failed node still count: no kubelet confirms that they ended, so the s
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import cache, partial
-from itertools import chain
 
 from kubefolio.facts.scheduling import PodTerm, Spread, recorded
+from kubefolio.facts.selector import SelectorIndex
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.failure.nodes import NodeIndex, NodeSet, unite
 
 _ANY_NAMESPACE = ""
-_ANY_LABEL = ("", "")
 
 
 @dataclass(frozen=True, eq=False)
@@ -52,13 +50,10 @@ class Affinities:
         self._nodes = nodes
         self._none = Ties()
         self._ties = defaultdict[tuple[str, str], Ties](Ties)
-        self._by_namespace = defaultdict[str, list[Pod]](list)
-        self._by_label = cache(partial(_index_labels, self._by_namespace))  # no cycle, which would keep all pods
         avoiding = defaultdict[PodTerm, list[Pod]](list)
         joining = defaultdict[PodTerm, list[Pod]](list)
         spreading = defaultdict[Spread, list[Pod]](list)
         for pod in pods:
-            self._by_namespace[pod.namespace].append(pod)
             rules = recorded(pod.rules)
             for term in rules.anti_affinity:
                 avoiding[term].append(pod)
@@ -66,19 +61,19 @@ class Affinities:
                 joining[term].append(pod)
             for spread in rules.spreads:
                 spreading[spread].append(pod)
-        self._by_namespace[_ANY_NAMESPACE] = list(pods)
+        by_term = _select_pods({*avoiding, *joining, *(spread.term for spread in spreading)}, pods)
         for term, holders in avoiding.items():
-            selected = self._select(term)
+            selected = by_term[term]
             self._keep_away(holders, self._form_party(term, selected))
             if selected != holders:  # replicas that avoid each other are one party
                 self._keep_away(selected, self._form_party(term, holders))
         for term, holders in joining.items():
-            party = self._form_party(term, self._select(term))
+            party = self._form_party(term, by_term[term])
             for pod in holders:
                 self._ties[pod.namespace, pod.name].joins.append(party)
         for spread, holders in spreading.items():
             counts_none = spread.term.selector.selects_all  # as in the scheduler
-            party = self._form_party(spread.term, [] if counts_none else self._select(spread.term))
+            party = self._form_party(spread.term, [] if counts_none else by_term[spread.term])
             for pod in holders:
                 self._ties[pod.namespace, pod.name].spreads.append((spread, party))
 
@@ -98,24 +93,14 @@ class Affinities:
             self._ties[pod.namespace, pod.name].belongs.append(party)
         return party
 
-    def _select(self, term: PodTerm) -> list[Pod]:
-        """Return the pods that an affinity term selects. For speed, only pods with its rarest label are tested."""
-        selected: list[Pod] = []
-        for namespace in term.namespaces or (_ANY_NAMESPACE,):
-            index = self._by_label(namespace)
-            choices = [[index[label]] for label in (_ANY_LABEL, *term.selector.match_labels)]
-            for rule in term.selector.expressions:
-                with_values = [index[rule.key, value] for value in rule.values]
-                if rule.operator == "In":
-                    choices.append(with_values)
-            rarest = min(choices, key=lambda lists: sum(map(len, lists)))
-            selected += (pod for pod in chain(*rarest) if term.selector.selects(dict(recorded(pod.rules).labels)))
-        return selected
 
-
-def _index_labels(by_namespace: Mapping[str, list[Pod]], namespace: str) -> defaultdict[tuple[str, str], list[Pod]]:
-    index = defaultdict[tuple[str, str], list[Pod]](list)
-    for pod in by_namespace[namespace]:
-        for label in (_ANY_LABEL, *recorded(pod.rules).labels):
-            index[label].append(pod)
-    return index
+def _select_pods(terms: Iterable[PodTerm], pods: Sequence[Pod]) -> Mapping[PodTerm, list[Pod]]:
+    """Return the pods that each affinity term selects."""
+    selected: dict[PodTerm, list[Pod]] = {term: [] for term in terms}
+    index = SelectorIndex(
+        (namespace, term.selector, term) for term in selected for namespace in term.namespaces or (_ANY_NAMESPACE,)
+    )
+    for pod in pods:
+        for term in index.find(recorded(pod.rules).labels, pod.namespace, _ANY_NAMESPACE):
+            selected[term].append(pod)
+    return selected

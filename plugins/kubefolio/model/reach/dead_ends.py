@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -14,7 +15,7 @@ from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Route, Service
 from kubefolio.facts.routing import RouteRule, Target
 from kubefolio.facts.workloads import Pod
-from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_services, lacks_port
+from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_pod_selectors, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.reach.wiring import Wiring, place_of
@@ -137,7 +138,8 @@ def check_service(facts: FactSet, backend: Backend, port: str = "", route_kind: 
         return NO_PORT
     if not service.selector or service.type == "ExternalName" or facts.pods.gap(service.namespace):
         return None
-    pods = (pod for pod in _index_pods(facts).get(service.namespace, ()) if _may_select(service, pod))
+    by_service = _index_pods(facts)
+    pods = chain(by_service.get((service.namespace, service.name), ()), by_service.get((service.namespace, None), ()))
     targets = [own.target for own in service.ports if not port or port in (str(own.port), own.name)]
     reason = NO_POD if backend in _find_without_workload(facts) else None
     for pod in pods:
@@ -163,11 +165,19 @@ def _index_workloads(facts: FactSet) -> Mapping[tuple[str, str], Sequence[Key]]:
 
 
 @once
-def _index_pods(facts: FactSet) -> Mapping[str, Sequence[Pod]]:
-    by_namespace = defaultdict[str, list[Pod]](list)
+def _index_pods(facts: FactSet) -> Mapping[tuple[str, str | None], Sequence[Pod]]:
+    """Return the unfinished pods by namespace and Service. Those whose labels weren't recorded are under None."""
+    services = index_pod_selectors(seen(facts.services))
+    by_service = defaultdict[tuple[str, str | None], list[Pod]](list)
     for pod in seen(facts.pods):
-        by_namespace[pod.namespace].append(pod)
-    return by_namespace
+        if pod.is_finished:
+            continue
+        if pod.rules is None:
+            by_service[pod.namespace, None].append(pod)
+        else:
+            for service in services.find(pod.rules.labels, pod.namespace):
+                by_service[pod.namespace, service.name].append(pod)
+    return by_service
 
 
 @once
@@ -186,11 +196,19 @@ def _find_without_workload(facts: FactSet) -> frozenset[Backend]:
 def _has_own_pods(facts: FactSet, service: Service) -> bool:
     """Return whether a Service's application runs: a pod shares its label, or a pod's workload has its name."""
     labels = {(key, value) for key, value in (*service.labels, *service.selector) if key in _APPLICATION_LABELS}
-    neighbours = _index_pods(facts).get(service.namespace, ())
-    own = [pod for pod in neighbours if pod.rules and not labels.isdisjoint(pod.rules.labels)]
+    if any((service.namespace, label) in _find_running_labels(facts) for label in labels):
+        return True
+    own: list[Pod] = []
     for kind in ("Deployment", "StatefulSet", "DaemonSet", "Rollout"):
         own += index_pods(facts).get((kind, service.namespace, service.name), ())
     return any(pod.phase == "Running" for pod in own)
+
+
+@once
+def _find_running_labels(facts: FactSet) -> set[tuple[str, tuple[str, str]]]:
+    """Return the labels of the running pods, each with its namespace."""
+    running = (pod for pod in seen(facts.pods) if pod.phase == "Running")
+    return {(pod.namespace, label) for pod in running if pod.rules for label in pod.rules.labels}
 
 
 def find_route_gap(facts: FactSet, namespace: str, ways: Sequence[Way]) -> Missing | None:
@@ -216,11 +234,6 @@ def _list_incomplete_routes(facts: FactSet) -> list[Reading[object]]:
 def _may_listen(pod: Pod, target: str) -> bool:
     """Return whether a pod may have a target port. Only a named one has to be declared."""
     return not target or target.isdigit() or pod.port_names is None or target in pod.port_names
-
-
-def _may_select(service: Service, pod: Pod) -> bool:
-    """Return whether a Service selects a pod, or the pod's labels weren't recorded."""
-    return not pod.is_finished and (pod.rules is None or set(service.selector) <= set(pod.rules.labels))
 
 
 def is_cut_off(ways: Sequence[Way]) -> bool:

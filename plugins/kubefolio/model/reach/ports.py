@@ -13,7 +13,7 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import aws_load_balancer, ingress_nginx, tailscale
 from kubefolio.integrations.shared.addresses import SCHEMES, zone_of
 from kubefolio.integrations.shared.entrances import Entrance, hop
-from kubefolio.model.selection import selects
+from kubefolio.model.selection import index_selected, selects
 
 NO_ADDRESS = Missing("no address was found that tells who can reach it", "not-reported")
 IPV6 = Missing("only its IPv6 address is public, and routers usually filter that", "undecidable")
@@ -81,7 +81,8 @@ class Ports:
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
         self._on_nodes = list(filter(listens_on_nodes, seen(facts.deployments, facts.daemon_sets)))
-        self._with_tailscale = list(filter(tailscale.is_sidecar_of, seen(facts.deployments, facts.stateful_sets)))
+        with_tailscale = list(filter(tailscale.is_sidecar_of, seen(facts.deployments, facts.stateful_sets)))
+        self._with_tailscale = index_selected(seen(facts.services), with_tailscale) if with_tailscale else {}
         self._behind_service_lb = set(map(_find_balanced_service, seen(facts.daemon_sets)))
         self.of_nodes = _judge_nodes(facts)
 
@@ -102,7 +103,7 @@ class Ports:
         if is_only_declared:
             addresses = addresses or service.requested_addresses
         ways = [Way("network", "tailnet")] if service.on_tailnet else []
-        if any(selects(service, workload) for workload in self._with_tailscale):
+        if self._with_tailscale.get((service.namespace, service.name)):
             ways.append(Way("unknown", "tailnet", reason=SIDECAR))
         if addresses or (is_only_declared and not service.on_tailnet):
             way = judge_addresses(addresses, service.scheme)

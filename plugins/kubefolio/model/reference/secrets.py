@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cache, partial
 from typing import NamedTuple
 
 from kubefolio.core.language import mark
@@ -60,16 +61,17 @@ def _list_users(scope: Scope) -> Iterator[tuple[Key, str, Iterable[ConfigUse]]]:
             yield runner.key, runner.namespace, of_account
     for route in scope.routes:
         yield (route.kind, route.namespace, route.name), route.namespace, route.uses or ()
+    locate_proxies = cache(partial(_locate_proxies, scope))  # most Gateways have the same selector
     for field, kind in GATEWAY_KINDS.items():
         for gateway in seen(getattr(scope.facts, field)):
-            proxies = _locate_proxies(scope, gateway) if isinstance(gateway, IstioGateway) else []
+            proxies = locate_proxies(gateway.selector) if isinstance(gateway, IstioGateway) else []
             for namespace in proxies or [gateway.namespace]:
                 yield (kind, gateway.namespace, gateway.name), namespace, gateway.uses or ()
 
 
-def _locate_proxies(scope: Scope, gateway: IstioGateway) -> list[str]:
+def _locate_proxies(scope: Scope, selector: Iterable[tuple[str, str]]) -> list[str]:
     """Return the namespaces of the pods that one of Istio's Gateways selects: its Secrets are there."""
-    wanted = set(gateway.selector)
+    wanted = set(selector)
     workloads = seen(scope.facts.deployments, scope.facts.daemon_sets)
     return sorted({workload.namespace for workload in workloads if wanted and wanted.issubset(workload.labels)})
 

@@ -9,8 +9,8 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import NetworkPolicy
-from kubefolio.facts.security import CiliumPolicy, CiliumRule, Direction, OrderedPolicy
-from kubefolio.facts.selector import Selector
+from kubefolio.facts.security import CiliumPolicy, CiliumRule, Direction
+from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.cilium import ACCOUNT_KEY
 from kubefolio.model.cni import has_unread_policies
@@ -52,10 +52,7 @@ class Policy:
 
     def selects(self, labels: Labels) -> bool | None:
         """Return whether the policy selects a pod with these labels; None if that depends on unknown labels."""
-        known = Selector(
-            tuple((key, value) for key, value in self.selector.match_labels if _is_known(key, labels)),
-            tuple(requirement for requirement in self.selector.expressions if _is_known(requirement.key, labels)),
-        )
+        known = _keep_known(self.selector, labels)
         if not known.selects(labels):
             return False
         return True if known == self.selector else None
@@ -87,7 +84,15 @@ class Isolation:
         return bool(self.closed_by) and not self.opened_by and not self.beyond
 
 
-def _is_known(key: Untrusted, labels: Labels) -> bool:
+def _keep_known(selector: Selector, labels: Collection[Untrusted]) -> Selector:
+    """Return the part of a selector that can be evaluated for a pod with these labels."""
+    return Selector(
+        tuple((key, value) for key, value in selector.match_labels if _is_known(key, labels)),
+        tuple(requirement for requirement in selector.expressions if _is_known(requirement.key, labels)),
+    )
+
+
+def _is_known(key: Untrusted, labels: Collection[Untrusted]) -> bool:
     return key in labels or not (key.startswith(CILIUM_OWN) or ":" in key)
 
 
@@ -110,6 +115,14 @@ def list_policies(facts: FactSet) -> Iterator[Policy]:
             continue
         for rule in cilium_policy.rules:
             yield _policy(cilium_policy, rule)
+
+
+@once
+def index_policies(facts: FactSet) -> SelectorIndex[Policy]:
+    """Return an index that finds the policies that may select a workload, by what `labels_of` returns for it."""
+    added = (CILIUM_NAMESPACE_NAME, CILIUM_ACCOUNT, ACCOUNT_KEY)
+    policies = list_policies(facts)
+    return SelectorIndex((policy.namespace, _keep_known(policy.selector, added), policy) for policy in policies)
 
 
 def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRule) -> Policy:
@@ -177,18 +190,19 @@ def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, 
 
 
 def _check_ordered(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
-    by_namespace = _index_ordered(facts)
-    for policy in (*by_namespace.get(namespace, ()), *by_namespace.get("", ())):
-        if direction in (policy.may_open if is_closed else policy.may_close):
-            raise NotReadError(_UP_TO_OTHERS)
+    changeable = _find_changeable(facts)
+    if (namespace, direction, is_closed) in changeable or ("", direction, is_closed) in changeable:
+        raise NotReadError(_UP_TO_OTHERS)
 
 
 @once
-def _index_ordered(facts: FactSet) -> Mapping[str, list[OrderedPolicy]]:
-    by_namespace: dict[str, list[OrderedPolicy]] = {}
+def _find_changeable(facts: FactSet) -> set[tuple[str, str, bool]]:
+    """Return what Calico and admin policies may change: a namespace, a direction, and whether that's closed."""
+    changeable: set[tuple[str, str, bool]] = set()
     for policy in seen(*pick(facts, _ORDERED)):
-        by_namespace.setdefault(policy.namespace, []).append(policy)
-    return by_namespace
+        changeable.update((policy.namespace, direction, True) for direction in policy.may_open)
+        changeable.update((policy.namespace, direction, False) for direction in policy.may_close)
+    return changeable
 
 
 def _accepts_tunnels(facts: FactSet, workload: Workload) -> bool:

@@ -4,7 +4,7 @@ If an answer depends on something that wasn't read, methods raise NotReadError.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, Literal, TypeVar
 
@@ -15,18 +15,28 @@ from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import check_read, find_missing, seen
 from kubefolio.facts.network import Monitor, Service
 from kubefolio.facts.security import Direction
+from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.facts.workloads import DisruptionBudget, LimitRange, Quota, Workload
+from kubefolio.model.evictions import index_budgets
 from kubefolio.model.security.mesh import Encryption, Meshes
 from kubefolio.model.security.pod_groups import list_running_pods
-from kubefolio.model.security.policies import UNDECIDED, Isolation, Policy, judge_isolation, list_policies
-from kubefolio.model.selection import selects
+from kubefolio.model.security.policies import (
+    UNDECIDED,
+    Isolation,
+    Policy,
+    index_policies,
+    judge_isolation,
+    labels_of,
+    list_policies,
+)
+from kubefolio.model.selection import index_template_selectors
 from kubefolio.model.system_namespaces import name_of_default_namespace
 
 __all__ = ["NO_OPERATOR", "UNDECIDED", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
 
 NO_OPERATOR = Missing("without the Prometheus operator, scrape targets aren't visible", "undecidable")
 
-T = TypeVar("T", bound=Policy | DisruptionBudget | LimitRange | Quota | Service)
+T = TypeVar("T", bound=LimitRange | Quota)
 
 
 class Protection:
@@ -35,13 +45,13 @@ class Protection:
     def __init__(self, facts: FactSet) -> None:
         self._facts = facts
         self._indexes: dict[str, Mapping[str, list[Any]]] = {}
+        self._monitors: dict[str, SelectorIndex[Monitor]] = {}
         self._meshes = Meshes(facts)
 
     def isolation(self, workload: Workload, direction: Direction) -> Isolation:
         """Return how network policies isolate a workload."""
-        in_namespace = self._policies.get(workload.namespace, [])
-        cluster_wide = self._policies.get("", [])
-        return judge_isolation(self._facts, in_namespace + cluster_wide, workload, direction)
+        policies = self._policies.find(labels_of(workload).items(), workload.namespace, "")
+        return judge_isolation(self._facts, policies, workload, direction)
 
     def encryption(self, workload: Workload) -> Encryption:
         """Return which mesh a workload is in, and whether it requires mutual TLS."""
@@ -63,14 +73,13 @@ class Protection:
         if workload.automount_token is not None:
             return workload.automount_token
         name = workload.service_account or name_of_default_namespace(self._facts)
-        accounts = self._list("service_accounts", workload.namespace)
-        return all(account.automount is not False for account in accounts if account.name == name)
+        self._check_read("service_accounts", workload.namespace)
+        return (workload.namespace, name) not in self._accounts_without_token
 
     def budgets(self, workload: Workload) -> tuple[DisruptionBudget, ...]:
         """Return the PodDisruptionBudgets that select a workload's pods."""
-        labels = dict(workload.labels)
-        budgets = self._list("disruption_budgets", workload.namespace)
-        return tuple(budget for budget in budgets if budget.has_selector and budget.selector.selects(labels))
+        self._check_read("disruption_budgets", workload.namespace)
+        return tuple(index_budgets(self._facts).find(workload.labels, workload.namespace))
 
     def defaults(self, namespace: str, kind: Literal["requests", "limits"]) -> frozenset[str]:
         """Return the resources, such as `cpu`, for which a namespace's LimitRanges set default requests or limits."""
@@ -90,8 +99,9 @@ class Protection:
         """
         if self._is_target("pod_monitors", workload):
             return True
-        for service in self._list("services", workload.namespace):
-            if selects(service, workload) and self._is_target("service_monitors", service):
+        self._check_read("services", workload.namespace)
+        for service in self._services.find(workload.labels, workload.namespace):
+            if self._is_target("service_monitors", service):
                 return True
         check_complete(self._facts.service_monitors, self._facts.pod_monitors)
         if find_missing(self._facts.service_monitors, self._facts.pod_monitors):
@@ -99,27 +109,33 @@ class Protection:
         return False
 
     def _is_target(self, field: str, target: Workload | Service) -> bool:
-        labels = dict(target.labels)
-        monitors = self._list_monitors(field, target.namespace)
-        return target.scraped or any(monitor.selector.selects(labels) for monitor in monitors)
+        if field not in self._monitors:
+            self._monitors[field] = SelectorIndex(_list_targets(seen(getattr(self._facts, field))))
+        return target.scraped or any(self._monitors[field].find(target.labels, target.namespace, "*"))
+
+    def _check_read(self, field: str, namespace: str) -> None:
+        if gap := getattr(self._facts, field).gap(namespace):
+            raise NotReadError(gap)
 
     def _list(self, field: str, namespace: str) -> list[Any]:
         """Return the objects of a kind in a namespace."""
-        if gap := getattr(self._facts, field).gap(namespace):
-            raise NotReadError(gap)
+        self._check_read(field, namespace)
         if field not in self._indexes:
             self._indexes[field] = _by_namespace(getattr(self._facts, field).if_installed)
         return self._indexes[field].get(namespace, [])
 
-    def _list_monitors(self, field: str, namespace: str) -> list[Monitor]:
-        """Return the PodMonitors or ServiceMonitors that select a namespace."""
-        if field not in self._indexes:
-            self._indexes[field] = _by_target(seen(getattr(self._facts, field)))
-        return [*self._indexes[field].get(namespace, ()), *self._indexes[field].get("*", ())]
+    @cached_property
+    def _accounts_without_token(self) -> set[tuple[str, str]]:
+        accounts = self._facts.service_accounts.if_installed
+        return {(account.namespace, account.name) for account in accounts if account.automount is False}
 
     @cached_property
-    def _policies(self) -> Mapping[str, list[Policy]]:
-        return _by_namespace(list_policies(self._facts))
+    def _services(self) -> SelectorIndex[Service]:
+        return index_template_selectors(self._facts.services.if_installed)
+
+    @cached_property
+    def _policies(self) -> SelectorIndex[Policy]:
+        return index_policies(self._facts)
 
 
 def _by_namespace(items: Iterable[T]) -> Mapping[str, list[T]]:
@@ -129,13 +145,9 @@ def _by_namespace(items: Iterable[T]) -> Mapping[str, list[T]]:
     return index
 
 
-def _by_target(monitors: tuple[Monitor, ...]) -> Mapping[str, list[Monitor]]:
-    """Return monitors by the namespaces that they select; `*` for all namespaces."""
-    index: dict[str, list[Monitor]] = defaultdict(list)
+def _list_targets(monitors: Iterable[Monitor]) -> Iterator[tuple[str, Selector, Monitor]]:
+    """Yield each namespace in which a monitor selects, with its selector; `*` for all namespaces."""
     for monitor in monitors:
-        if monitor.any_namespace:
-            index["*"].append(monitor)
-        else:
-            for namespace in monitor.namespaces or (monitor.namespace,):
-                index[namespace].append(monitor)
-    return index
+        named = monitor.namespaces or (monitor.namespace,)
+        for namespace in ("*",) if monitor.any_namespace else named:
+            yield namespace, monitor.selector, monitor

@@ -13,6 +13,7 @@ from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.routing import Middleware
 from kubefolio.facts.workloads import Workload
+from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.integrations.shared.entrances import list_rules
 from kubefolio.integrations.shared.mentions import list_services_meant
 from kubefolio.integrations.traefik.middlewares import follow_chains, index_middlewares
@@ -41,7 +42,7 @@ class _Directory:
         self._listed = readings["services"].value
         self._services = {(service.namespace, service.name): service for service in seen(readings["services"])}
         self._by_host = defaultdict[str, set[Backend]](set)
-        self._guards = defaultdict[str, dict[str, set[Mention]]](dict)
+        self._guards = defaultdict[tuple[str, str], set[Mention]](set)
         """What the middlewares in front of each Service ask, by the Service's namespace and name."""
         middlewares = index_middlewares(seen(readings["middlewares"]))
         for route in seen(*(readings[field] for field in ROUTE_FIELDS)):
@@ -50,17 +51,16 @@ class _Directory:
                     self._by_host[host].update(rule.backends)
                 if route.kind != "IngressRouteTCP":  # its middlewares are of another kind
                     self._add_guards(rule.backends, follow_chains(rule.middlewares, middlewares).values())
+        self._guarded = index_pod_selectors(service for key, service in self._services.items() if key in self._guards)
 
     def _add_guards(self, backends: Iterable[Backend], chain: Iterable[Middleware | None]) -> None:
         if asked := {mention for middleware in filter(None, chain) for mention in middleware.mentions}:
             for backend in backends:
-                self._guards[backend.namespace].setdefault(backend.service, set()).update(asked)
+                self._guards[backend.namespace, backend.service].update(asked)
 
     def _list_guards(self, workload: Workload) -> Iterator[Mention]:
-        for name, asked in self._guards[workload.namespace].items():
-            service = self._services.get((workload.namespace, name))
-            if service and service.selects(workload):
-                yield from asked
+        for service in self._guarded.find(workload.labels, workload.namespace):
+            yield from self._guards[service.namespace, service.name]
 
     def connect(self, workload: Workload) -> Workload:
         """Return a workload with the Services that it names, and those that approve its requests."""
