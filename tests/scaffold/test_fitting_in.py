@@ -325,7 +325,9 @@ def test_init_and_doctor_prefer_the_same_gateway(read, right, busier, address):
         objects += [attached, deployment(f"apps/{name}", "example/app:1"), service(f"apps/{name}")]
     cluster = read(*objects)
     assert plan(cluster).values["gateway"]["name"] == right
-    assert f"such as gateway/edge/{right}," in list(examine_exposure(cluster.facts, ""))[-1].text
+    advice = list(examine_exposure(cluster.facts, ""))[-1].text
+    assert f"gateway/edge/{right}" in advice
+    assert f"gateway/edge/{busier}" not in advice
 
 
 def test_a_class_that_was_not_read_is_not_shared(read):
