@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hmac
 
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.traffic_history import recall_traffic
 from kubefolio.facts.past.uptime_history import Memory
@@ -35,4 +36,10 @@ def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> 
         return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
     traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
     decisions = settings.public or Decisions()
-    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {settings.exposure}", downtime=downtime)
+    exposure = _describe_exposure(settings.exposure)
+    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {exposure}", downtime=downtime)
+
+
+def _describe_exposure(stated: StatedExposure | None) -> str:
+    """Return the option in the words whose fingerprint histories have stored, which name no empty `unknown` list."""
+    return str(stated).replace(", unknown=())", ")")
