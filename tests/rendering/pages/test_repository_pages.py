@@ -159,7 +159,7 @@ def test_a_claim_that_is_only_mounted_is_drawn_without_a_size(tmp_path):
 
 
 def test_no_page_shows_the_name_that_is_guessed_for_a_charts_claim(pages):
-    assert "Volume 5 GiB; its chart names it" in words(pages["applications/grafana"])
+    assert "Its chart names it (guessed)" in words(pages["applications/grafana"])
     assert not any("grafana-web" in page for page in pages.values())
 
 

@@ -83,7 +83,8 @@ def _list_implied(scope: Scope, written: Container[Key], users: Mapping[Key, _Us
                 continue
             mounts = users.get(key, ())
             owners = scope.find_owners(key, *(runner.key for runner, _ in mounts))
-            subject = Subject(claim.namespace, claim.name, owners, of_application.file)
+            name = application.name if claim.named_by else claim.name
+            subject = Subject(claim.namespace, name, owners, of_application.file)
             yield key, _Entry(subject, scope, mounts, claim, is_guess=application.may_have_more)
 
 
@@ -243,8 +244,10 @@ def describe_store(store: Store | None) -> Iterator[Line]:
 
 
 def _list_declared_backups(git: FactSet, entry: _Entry) -> Iterator[Line]:
-    for owner in entry.subject.applications if entry.claim else ():
-        for backup in list_backups_of_claim(git, entry.scope.applications[owner], entry.subject.name):
+    if entry.claim is None:
+        return
+    for owner in entry.subject.applications:
+        for backup in list_backups_of_claim(git, entry.scope.applications[owner], entry.claim.name):
             tool = backup.kind if backup.tool == EXPORT_JOB else backup.tool
             yield say(mark("Declared: {0} {1}"), Term(tool), backup.name)
 

@@ -27,9 +27,10 @@ def list_unlisted(world: World, application: Application) -> Iterator[Detail]:
     yield from (Detail(tr("Image"), image) for image in application.images if image not in with_row)
     if not application.is_local:
         volumes = {row.name for row in lists.select("volumes", application)}
-        yield from (
-            Detail(tr("Volume"), name_claim(claim)) for claim in application.claims if claim.name not in volumes
-        )
+        for claim in application.claims:
+            row_name = application.name if claim.named_by else claim.name
+            if row_name not in volumes:
+                yield Detail(tr("Volume"), name_claim(claim))
     if world.has_cluster and not application.is_local:
         yield from (Detail(tr("Host"), host) for host in list_served_hosts(application))
     if world.site.is_private and application.gitops:
