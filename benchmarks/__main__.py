@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from benchmarks.building import HUGE, LARGE, hold_building, measure_building
+from benchmarks.charts import measure_charts
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_repository
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
@@ -87,6 +88,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "usage": _measure_usage,
     "timeout": lambda report, folder, plan: measure_timeout(report, 10 if plan.is_quick else 300, folder),
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
+    "charts": lambda report, folder, plan: measure_charts(report, folder, plan.rounds.long),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
     "history": lambda report, folder, plan: measure_history(report, folder, plan.rounds.short),
     "building": _measure_sites,
@@ -96,7 +98,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.long),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }
-_ONLY_LARGE = ("history", "traffic", "dependencies")
+_ONLY_LARGE = ("charts", "history", "traffic", "dependencies")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
 _WITH_EARLIER = frozenset({"earlier", "usage"})
 """Parts that need the earlier commit."""
