@@ -35,7 +35,12 @@ plugins:
   - kubefolio: {sources: {gitops: ../infra}}
   - kubefolio/gate
 """
-_LOOP = 'for name in *; do helm template "$name" "$@" --namespace "$name" --values "$name" || exit; done'
+_LOOP = """\
+for name in *; do
+  helm template "$name" "$@" --namespace "$name" --values "$name" --skip-schema-validation || exit
+done
+"""
+"""Like a build, it skips the chart's schema, which can make Helm fetch URLs."""
 
 
 def measure_charts(report: Report, folder: Path, rounds: int, chart: Path = _CHART, values: str = _VALUES) -> None:
