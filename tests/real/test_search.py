@@ -78,6 +78,8 @@ def test_a_part_of_its_name_finds_a_node_and_a_last_hyphen_finds_no_more(tmp_pat
                 search(page, OUR_SEARCH, typed)
                 found.append(results.all_text_contents())
             assert found[0] == found[1]
+        search(page, OUR_SEARCH, "+talos-w -01 (")
+        assert {"talos-w-01", "talos-w-02"} & set(results.locator("a").all_text_contents()) == {"talos-w-02"}
         for typed, node in (("cp", "talos-cp-01"), ("192.168.20.13", "talos-w-02"), ("w-01", "talos-w-01")):
             search(page, OUR_SEARCH, typed)
             assert node in results.locator("a").all_text_contents()[:3], typed

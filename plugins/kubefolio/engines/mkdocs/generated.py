@@ -120,6 +120,7 @@ class GeneratedPage(Page):
                     "location": f"{self.url}#{entry.anchor}",
                     "title": _escape(entry.title),
                     "text": _escape(entry.text),
+                    "is": "row",  # site.js searches these without an index
                 }
             return
         for place, (id_, (_, heading, body)) in enumerate(zip(self._ids, self._sections, strict=True)):
