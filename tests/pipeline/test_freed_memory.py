@@ -1,6 +1,7 @@
 """A build frees its large data as soon as it's done with it. The garbage collector comes too rarely for that."""
 
 import gc
+import tracemalloc
 import weakref
 from dataclasses import replace
 from types import SimpleNamespace
@@ -69,3 +70,13 @@ def test_a_plugin_reads_and_replaces_the_text_of_a_packed_page(tmp_path):
     assert file.content_string == page.content == replace(page, path="b/index.md").content == text
     file.content_string = "Other"
     assert file.content_bytes == b"Other"
+
+
+def test_a_packed_page_keeps_no_plain_copy_of_its_html():
+    html = "<p>≥ 90% \udc80</p>" * 10_000
+    tracemalloc.start()
+    page = PackedDocument("a/index.md", html.upper(), {}, ((0, "", html.upper()),))
+    kept_bytes, _ = tracemalloc.get_traced_memory()
+    tracemalloc.stop()
+    assert kept_bytes < len(html) / 2
+    assert page.sections == ((0, "", html.upper()),)

@@ -54,7 +54,6 @@ class GeneratedPage(Page):
         super().__init__(title, file, config)
         self.made = made
         self.note = note
-        self._sections = list(made.sections)
         self.kept = ""
         self._is_whole = made.meta.get("prose") is False
 
@@ -72,7 +71,7 @@ class GeneratedPage(Page):
     def render(self, config: MkDocsConfig, files: Files) -> None:
         """Put the sections together, with the owner's note and a table of contents."""
         if self._is_whole:
-            _, _, main = self._sections[0]
+            _, _, main = self.made.sections[0]
             self.content = main.replace(SLOT, self._render_own_words(config, files) if self.has_own_words else "", 1)
             self.toc = get_toc([])
             self.present_anchor_ids = find_ids(self.content)
@@ -81,7 +80,7 @@ class GeneratedPage(Page):
         parts = []
         tokens: list[Any] = []
         title = html.escape(str(config.mdx_configs.get("toc", {}).get("permalink_title", "Permanent link")))
-        for level, heading, body in self._sections:
+        for level, heading, body in self.made.sections:
             id_ = unique(slugify(html.unescape(_TAG.sub("", heading)), "-"), used)
             link = f'<a class="headerlink" href="#{id_}" title="{title}">&para;</a>'
             parts.append(f'<h{level} id="{id_}">{heading}{link}</h{level}>\n{body}')
@@ -123,7 +122,7 @@ class GeneratedPage(Page):
                     "is": "row",  # site.js searches these without an index
                 }
             return
-        for place, (id_, (_, heading, body)) in enumerate(zip(self._ids, self._sections, strict=True)):
+        for place, (id_, (_, heading, body)) in enumerate(zip(self._ids, self.made.sections, strict=True)):
             text = _find_words(_EXCLUDED.sub("", body))
             if text or not place:
                 location = f"{self.url}#{id_}" if place else self.url

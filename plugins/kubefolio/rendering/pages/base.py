@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import zlib
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
@@ -415,7 +416,7 @@ class Document(File):
 
 
 class PackedDocument(Document):
-    """A generated page that keeps its text compressed, because MkDocs only needs the sections."""
+    """A generated page that keeps its text and sections compressed, because the engine has its own copy."""
 
     @property
     def content(self) -> str:
@@ -424,6 +425,14 @@ class PackedDocument(Document):
     @content.setter
     def content(self, text: str) -> None:
         vars(self)["packed"] = zlib.compress(text.encode("utf-8", "surrogatepass"), zlib.Z_BEST_SPEED)
+
+    @property
+    def sections(self) -> tuple[Section, ...]:
+        return tuple(map(tuple, json.loads(zlib.decompress(vars(self)["packed_sections"]))))
+
+    @sections.setter
+    def sections(self, sections: tuple[Section, ...]) -> None:
+        vars(self)["packed_sections"] = zlib.compress(json.dumps(sections).encode(), zlib.Z_BEST_SPEED)
 
 
 BuildFiles = Callable[[World], tuple[File, ...]]
