@@ -13,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 from benchmarks.building import HUGE, LARGE, hold_building, measure_building
@@ -20,8 +21,9 @@ from benchmarks.charts import measure_charts
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_repository
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
-from benchmarks.earlier import SIZES, find_last_release, measure_against, resolve_commit
+from benchmarks.earlier import find_last_release, measure_against, resolve_commit
 from benchmarks.history import measure_history
+from benchmarks.namespaces import measure_namespaces
 from benchmarks.publishing import measure_publishing
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
@@ -51,9 +53,16 @@ class Plan:
         return self.rounds.long if size >= LARGE else self.rounds.short
 
 
-def _measure_earlier(report: Report, folder: Path, plan: Plan) -> None:
-    sizes = [size for size in plan.sizes if size in SIZES]
-    measure_against(report, plan.against, sizes, folder, plan.rounds)
+def _measure_earlier(edition: str, report: Report, folder: Path, plan: Plan) -> None:
+    rounds_by_size = {min(plan.sizes): plan.rounds.close}
+    if LARGE in plan.sizes:
+        rounds_by_size[LARGE] = plan.rounds.long
+    measure_against(report, plan.against, edition, rounds_by_size, folder)
+
+
+def _measure_namespaces(report: Report, folder: Path, plan: Plan) -> None:
+    size = min(max(plan.sizes), LARGE)
+    measure_namespaces(report, size, folder, plan.rounds_at(size))
 
 
 def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
@@ -83,7 +92,9 @@ def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
 
 
 PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
-    "earlier": _measure_earlier,
+    "earlier": partial(_measure_earlier, "public"),
+    "private": partial(_measure_earlier, "private"),
+    "namespaces": _measure_namespaces,
     "reading": _measure_reading,
     "usage": _measure_usage,
     "timeout": lambda report, folder, plan: measure_timeout(report, 10 if plan.is_quick else 300, folder),
@@ -100,7 +111,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
 }
 _ONLY_LARGE = ("charts", "history", "traffic", "dependencies")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
-_WITH_EARLIER = frozenset({"earlier", "usage"})
+_WITH_EARLIER = frozenset({"earlier", "private", "usage"})
 """Parts that need the earlier commit."""
 
 

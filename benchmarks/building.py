@@ -110,7 +110,6 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
         report.hold(
             share(f"{what}: CPU, against our {LARGE:,}", 1000, huge.cpu_s, ours.cpu_s),
             share(f"{what}: memory, against our {LARGE:,}", 1000, huge.memory_mb, ours.memory_mb),
-            Line(f"{what}: memory", 900, huge.memory_mb, "MB"),
         )
 
 

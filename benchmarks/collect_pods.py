@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from benchmarks.costs import Cost, measure, middle
+from benchmarks.costs import Cost, gather, measure
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.kubeclient import ApiServer
 
@@ -42,7 +42,12 @@ def compare(server: ApiServer) -> tuple[Cost, Cost]:
     kubectl = [str(server.kubectl_program), f"--kubeconfig={config}", "get", "pods", "-A", "-o", "json"]
     kubefolio = [sys.executable, "-c", CHILD, config, str(PODS)]
     rounds = [(measure(kubectl), measure(kubefolio)) for _ in range(ROUNDS + 1)][1:]
-    return middle([first for first, _ in rounds]), middle([second for _, second in rounds])
+    return _take_medians([first for first, _ in rounds]), _take_medians([second for _, second in rounds])
+
+
+def _take_medians(runs: list[Cost]) -> Cost:
+    costs = gather(runs)
+    return Cost(costs.cpu_s.median, costs.wall_s.median, costs.memory_mb.median)
 
 
 def build_objects(containers: int) -> Iterator[dict[str, Any]]:

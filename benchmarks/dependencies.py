@@ -47,6 +47,7 @@ def _strip(facts: FactSet) -> FactSet:
     pods = tuple(replace(pod, rules=None) for pod in facts.pods.known)
     nodes = tuple(replace(node, rules=None) for node in facts.nodes.known)
     deployments = tuple(replace(workload, connections=NOT_RECORDED) for workload in facts.deployments.known)
+    cron_jobs = tuple(replace(workload, connections=NOT_RECORDED) for workload in facts.cron_jobs.known)
     applications = tuple(replace(application, sync_wave=0) for application in facts.argocd_applications.known)
     return replace(
         facts,
@@ -54,6 +55,7 @@ def _strip(facts: FactSet) -> FactSet:
         pods=replace(facts.pods, value=pods),
         nodes=replace(facts.nodes, value=nodes),
         deployments=replace(facts.deployments, value=deployments),
+        cron_jobs=replace(facts.cron_jobs, value=cron_jobs),
     )
 
 

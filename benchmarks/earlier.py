@@ -5,21 +5,23 @@ from __future__ import annotations
 import re
 import subprocess
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
 
 from benchmarks.building import LARGE
-from benchmarks.costs import Cost, Rounds, measure, share_core
+from benchmarks.costs import Cost, measure, share_core
 from benchmarks.own_site import environment_of
 from benchmarks.table import Report, share
+from benchmarks.visitor import time_first_searches
 from tests.installing import ROOT, UV, build_wheel, run
 
 BASELINE = "8bcec46a"
 """Release 1.6.0 was slow on an untidy cluster, so some targets are lower against it than against other commits."""
-CPU_AIMS = {"public": 103, "private": 115}
-"""The target for a build of each edition, as a percentage of the earlier commit's CPU time."""
-SIZES = (30, LARGE)
+_AIMS = {"public": 103, "private": 115}
+"""The target for a site of each edition, as a percentage of what the earlier commit's costs."""
+_LARGE_PRIVATE_AIM, _SEARCH_AIM = 70, 50
+"""Targets against the baseline."""
 _CREATE_SITE = """\
 import pathlib, sys
 from benchmarks.own_site import create_site
@@ -47,19 +49,29 @@ def resolve_commit(name: str) -> str:
     return done.stdout.strip()
 
 
-def measure_against(report: Report, commit: str, sizes: Iterable[int], folder: Path, rounds: Rounds) -> None:
-    """Install both versions, and let them build the same cluster at once, on one core."""
+def measure_against(report: Report, commit: str, edition: str, rounds_by_size: Mapping[int, int], folder: Path) -> None:
+    """Install both versions, and let them build the same clusters at once, on one core."""
     new = install_version(ROOT, folder / "new")
     old = install_version(export_commit(commit, folder / "source"), folder / "old")
-    for size in sizes:
+    against = f"against our commit `{commit}`"
+    aim = _AIMS[edition]
+    for size, rounds in rounds_by_size.items():
         sites = {scripts: create_site_with(scripts, size) for scripts in (new, old)}
-        for edition, aim in CPU_AIMS.items():
-            builds = [_prepare_build(scripts, site, edition) for scripts, site in sites.items()]
-            ours, theirs = share_core(builds, rounds.short if size >= LARGE else rounds.close)
-            rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
-            report.table(f"Building {size} applications, {edition}, compared with an earlier commit", rows)
-            what = f"Build {size:,} applications, {edition}: CPU"
-            report.hold(share(f"{what}, against our commit `{commit}`", aim, ours.cpu_s, theirs.cpu_s))
+        builds = [_prepare_build(scripts, site, edition) for scripts, site in sites.items()]
+        ours, theirs = share_core(builds, rounds)
+        rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
+        report.table(f"Building {size} applications, {edition}, compared with an earlier commit", rows)
+        what = f"Build {size:,} applications, {edition}"
+        was_slow = (commit, edition, size) == (BASELINE, "private", LARGE)
+        report.hold(share(f"{what}: CPU, {against}", _LARGE_PRIVATE_AIM if was_slow else aim, ours.cpu_s, theirs.cpu_s))
+        if size < max(rounds_by_size):
+            continue
+        report.hold(share(f"{what}: memory, {against}", aim, ours.memory_mb, theirs.memory_mb))
+        if edition == "private":
+            ours_ms, theirs_ms = time_first_searches([site.parent / edition for site in sites.values()], rounds)
+            report.say(f"First search result: this checkout {ours_ms.show('ms')}, `{commit}` {theirs_ms.show('ms')}")
+            what = f"The private search of {size:,} applications is ready: time, {against}"
+            report.hold(share(what, _SEARCH_AIM if was_slow else aim, ours_ms, theirs_ms))
 
 
 def export_commit(commit: str, source: Path) -> Path:
@@ -91,7 +103,7 @@ def create_site_with(scripts: Path, applications: int) -> Path:
 
 def _prepare_build(scripts: Path, site: Path, edition: str) -> Callable[[], Cost]:
     """Return the build of a version's site, once that has filled its own cache."""
-    flags = ["--private"] if edition == "private" else []
+    flags = ["--private", "-d", str(site.parent / edition)] if edition == "private" else []
     build = partial(measure, [scripts / "kubefolio", "build", *flags], site, environment_of(site.parent))
     build()
     return build

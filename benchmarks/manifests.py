@@ -218,6 +218,7 @@ def _build_pod(meta: Meta, template: Object, nodes: Sequence[str], start: int = 
     token = f"kube-api-access-{pick_suffix(meta.name)}"
     mount = {"name": token, "readOnly": True, "mountPath": "/var/run/secrets/kubernetes.io/serviceaccount"}
     spec = template | {
+        "serviceAccountName": template.get("serviceAccountName", "default"),
         "nodeName": nodes[pick_number(meta.name, len(nodes))],
         "volumes": [*template.get("volumes", ()), {"name": token, "projected": {"sources": _TOKEN_SOURCES}}],
         "tolerations": _TOLERATIONS,

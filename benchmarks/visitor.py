@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import tempfile
+from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from statistics import median
 from typing import Any
 
 import playwright.sync_api as api
 
+from benchmarks.application import name_of
 from benchmarks.building import Built
-from benchmarks.costs import measure
+from benchmarks.costs import measure, take_turns
+from benchmarks.figures import Figure
 from benchmarks.inventory import FILTERED
 from benchmarks.own_site import BIN, environment_of
 from benchmarks.table import Line, Report
@@ -88,6 +92,21 @@ def measure_filter(report: Report, built: Built) -> None:
             page.locator("table.is-ready").wait_for()
             slowest_ms = max(float(page.evaluate(FILTERED, words)) for words in filters)
             report.hold(Line(f"Filter the {title} of {built.applications} applications", None, slowest_ms, "ms"))
+
+
+def time_first_searches(sites: Sequence[Path], rounds: int) -> list[Figure]:
+    """Return the milliseconds from opening each site's search until its first result, at this machine's speed."""
+    with running_browser() as browser:
+        searches = [partial(_time_first_search, browser, site) for site in sites]
+        return [Figure(tuple(times_ms)) for times_ms in take_turns(searches, rounds)]
+
+
+def _time_first_search(browser: Browser, site: Path) -> float:
+    """Search for a word that only one application has, so that nearly all of the time is for the index."""
+    word, _, _ = name_of(0).partition("-")
+    with tempfile.TemporaryDirectory() as folder, running_nginx(Path(folder), site) as nginx, browser.page() as page:
+        settle(page, nginx.url)
+        return _search(page, word)
 
 
 def _visit(browser: Browser, folder: Path, site: Path, applications: int) -> Visit:
