@@ -41,6 +41,8 @@ class Round(NamedTuple):
 
     cpu_s: float
     queries: list[QueryCost]
+    faults: list[str]
+    """A sentence for each answer that is lacking."""
 
     @property
     def samples(self) -> int:
@@ -54,7 +56,7 @@ class Round(NamedTuple):
 
 
 def read_rounds(server: Server, applications: int, later_rounds: int, folder: Path) -> Iterator[Round]:
-    """Ask all queries every 15 minutes, with a history and a cache in a folder. Exit if an answer is lacking."""
+    """Ask all queries every 15 minutes, with a history and a cache in a folder. Stop after a round with faults."""
     world = list(build_world(applications))
     aliases = AliasSettings(key_file=str(folder / "key"))
     settings = Settings(edition="private", history=str(folder / "history.jsonl"), aliases=aliases)
@@ -68,10 +70,11 @@ def read_rounds(server: Server, applications: int, later_rounds: int, folder: Pa
         memory = recall_uptime(settings, ignore, cluster)
         before_s = server.count_cpu_s()
         fields = prometheus.read(source, QUERIES, now, ignore, cluster=locate(cluster), memory=memory, **cache)
-        yield Round(server.count_cpu_s() - before_s, server.take_queries())
         facts = msgspec.structs.replace(cluster, **fields)
-        if faults := list(list_faults(facts.queries.known, applications, count_nodes(applications))):
-            raise SystemExit("\n".join(faults))
+        faults = list(list_faults(facts.queries.known, applications, count_nodes(applications)))
+        yield Round(server.count_cpu_s() - before_s, server.take_queries(), faults)
+        if faults:
+            return
         keep_traffic(settings, facts)
         write_uptime(settings.history, facts)
 

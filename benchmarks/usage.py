@@ -30,8 +30,10 @@ def measure_usage(report: Report, commit: str, applications: int, folder: Path, 
     earlier = export_commit(commit, folder / "source")
     series = list_series(applications, until=NOW_S + later_rounds * ROUND_S)
     with serving_series(folder / "prometheus", series) as server:
-        our_first, *ours = run_rounds(ROOT, server, applications, later_rounds, folder)
-        their_first, *theirs = run_rounds(earlier, server, applications, later_rounds, folder)
+        our_first, *ours = _require_answers(
+            "This checkout", run_rounds(ROOT, server, applications, later_rounds, folder)
+        )
+        their_first, *theirs = _require_answers(commit, run_rounds(earlier, server, applications, later_rounds, folder))
     report.say(_describe("This checkout, with an empty cache", [our_first]))
     report.say(_describe("This checkout, later", ours))
     report.say(_describe(f"`{commit}`, with an empty cache", [their_first]))
@@ -59,10 +61,11 @@ def measure_timeout(report: Report, applications: int, folder: Path) -> None:
         (first,) = run_rounds(ROOT, server._replace(timeout_s=default_s), applications, 0, folder)
     what = f"Query {applications} applications with an empty cache"
     slowest_s = Figure((max(query.wall_s for query in first.queries),))
-    report.say(_describe(what, [first]))
+    errors = sum(bool(query.error) for query in first.queries)
+    report.say("\n".join([_describe(what, [first]), *first.faults]))
     report.hold(
         Line(f"{what}: slowest query", default_s, slowest_s, "s"),
-        Line(f"{what}: failed", 0, sum(bool(query.error) for query in first.queries), "queries"),
+        Line(f"{what}: failed", 0, len(first.faults) or errors, "queries"),
     )
 
 
@@ -77,6 +80,13 @@ def run_rounds(source: Path, server: Server, applications: int, later_rounds: in
     except SystemExit as error:
         raise SystemExit(f"The version in {source} couldn't read the usage:\n{error}") from error
     return msgspec.json.decode(result.read_bytes(), type=list[Round])
+
+
+def _require_answers(version: str, rounds: list[Round]) -> list[Round]:
+    """Return the rounds, or exit if an answer was lacking, which would make them look cheap."""
+    if faults := rounds[-1].faults:
+        raise SystemExit("\n".join([f"{version} couldn't read the usage:", *faults]))
+    return rounds
 
 
 def _average_samples(rounds: list[Round]) -> float:

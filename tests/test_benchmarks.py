@@ -176,23 +176,20 @@ def test_prometheus_has_the_written_samples_and_counts_those_it_reads(tmp_path):
 def test_a_later_round_builds_on_the_first(tmp_path):
     with serving_series(tmp_path, list_series(3, NOW_S + ROUND_S, interval_s=240)) as server:
         first, later = run_rounds(ROOT, server, 3, 1, tmp_path)
+    assert later.faults == []
     assert first.cpu_s > 0
     assert 0 < later.samples < first.samples
     assert len(later.queries) < len(first.queries)
 
 
 @pytest.mark.real
-@pytest.mark.parametrize(
-    ("metric", "fault"),
-    [
-        ("kubelet_volume_stats_used_bytes", "volume.used has no series"),
-        ("container_cpu_usage_seconds_total", "workload.cpu has 0 series instead of 3"),
-    ],
-)
-def test_an_empty_answer_stops_the_benchmark(tmp_path, metric, fault):
-    others = (series for series in list_series(3, interval_s=240) if series.name != metric)
-    with serving_series(tmp_path, others) as server, pytest.raises(SystemExit, match=fault):
-        list(read_rounds(server, 3, 0, tmp_path))
+def test_an_empty_answer_ends_the_rounds(tmp_path):
+    absent = ("kubelet_volume_stats_used_bytes", "container_cpu_usage_seconds_total")
+    others = (series for series in list_series(3, interval_s=240) if series.name not in absent)
+    with serving_series(tmp_path, others) as server:
+        (only,) = read_rounds(server, 3, 1, tmp_path)
+    assert "volume.used has no series" in "".join(only.faults)
+    assert "The query workload.cpu has 0 series instead of 3" in only.faults
 
 
 @pytest.mark.slow
