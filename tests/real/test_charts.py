@@ -68,7 +68,7 @@ def list_node_series(name, scale):
     yield series("node_memory_MemTotal_bytes", {ALWAYS: 10 * GIB}, **host)
     yield series("node_memory_MemAvailable_bytes", wave(5 * GIB * scale, 2, GIB * scale), **host)
     for cpu in range(5):
-        idle = {ALWAYS: 0.8 * scale, DAY + 7 * HOUR: 0.25 * scale, DAY + 2 * HOUR: 0.7 * scale}
+        idle = {ALWAYS: 0.8 * scale, DAY + 7 * HOUR + 30: 0.25 * scale, DAY + 2 * HOUR + 30: 0.7 * scale}
         yield series("node_cpu_seconds_total", count(idle), mode="idle", cpu=cpu, **host)
     disk = {"device": "sda", "mountpoint": "/", **host}
     yield series("node_filesystem_size_bytes", {ALWAYS: 500 * GIB}, **disk)
@@ -176,7 +176,7 @@ TRENDS = {
     "fast": ({ALWAYS: grow(60, 5)}, {ALWAYS: 100}, "Full in about 8 days"),
     "slow": ({ALWAYS: grow(20, 0.5)}, {ALWAYS: 100}, "Up 3.5 GiB in 7 days"),
     "sawtooth": ({ALWAYS: lambda minute: (70 + (minute - END - 1) % DAY / 96) * GIB}, {ALWAYS: 100}, "Varies by .*"),
-    "long-sawtooth": ({ALWAYS: grow(95, 5), 5 * DAY: grow(85, 5)}, {ALWAYS: 100}, "Up 25 GiB in 7 days"),
+    "long-sawtooth": ({ALWAYS: grow(95, 5), 5 * DAY: grow(85, 5)}, {ALWAYS: 100}, "Up 24.8 GiB in 7 days"),
     "step": ({ALWAYS: 50 * GIB, 3 * DAY: 80 * GIB}, {ALWAYS: 100}, "Up 30 GiB in 7 days"),
     "resized": ({ALWAYS: grow(55, 1)}, {ALWAYS: 60, 2 * DAY: 100}, "Resized"),
     "just-resized": ({ALWAYS: grow(56, 1)}, {ALWAYS: 60, 2 * HOUR: 100}, "Resized"),
@@ -260,9 +260,9 @@ class Store:
         return show(self.read(*names), self.site)
 
     def ask(self, promql):
-        """Return a query's value in every tenth minute of the week that has one, by the minutes since its start."""
+        """Return a query's value in every minute of the week that has one, by the minutes since its start."""
         start = int((ASKED - WEEK).timestamp())
-        fields = {"query": promql, "start": start, "end": int(ASKED.timestamp()), "step": 600, "nocache": 1}
+        fields = {"query": promql, "start": start, "end": int(ASKED.timestamp()), "step": 60, "nocache": 1}
         (line,) = urllib3.request("GET", f"{self.url}/api/v1/query_range", fields=fields).json()["data"]["result"]
         return {round((at - start) / 60): float(value) for at, value in line["values"]}
 
@@ -315,7 +315,7 @@ def test_a_reader_finds_the_stores_values_and_dates_in_a_chart(store, name):
     drawn = {minute: value for run in runs for minute, value in run.items()}
     assert drawn == pytest.approx({minute: truth.get(minute) for minute in drawn}, abs=(top - bottom) / 100)
     assert all(bottom <= value <= top for value in drawn.values())
-    assert (min(drawn), max(drawn), len(runs)) == (0, 7 * DAY, parts)
+    assert (max(drawn), len(runs)) == (7 * DAY, parts)
     assert all(minute in truth for run in runs for minute in range(min(run), max(run), 10))
     assert all(min(abs(minute - other) for other in drawn) < 4 * HOUR for minute in truth)
 

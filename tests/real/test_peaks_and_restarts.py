@@ -10,7 +10,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.measures import QUERIES
-from kubefolio.measures.promql import BY_ID
+from kubefolio.measures.promql import BY_ID, known_answer
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.applications.record import find_record
@@ -111,6 +111,11 @@ def list_series():
         yield from samples
     sidecar = {"namespace": "sidecar", "pod": "sidecar-5d9c7b8f6-0", "container": "vpn"}
     yield series("kube_pod_init_container_info", {ALWAYS: 1}, restart_policy="Always", **sidecar)
+    for age, mibs in ((2 * HOUR, 300), (HOUR, 200)):  # before June 2025, the rule took each run for a workload
+        run = {"namespace": "nightly", "pod": f"backup-{29979300 - age}-x7k2p"}
+        yield series("container_memory_working_set_bytes", {age: mibs * MIB, age - 3: None}, container="app", **run)
+        workload = {"workload": f"backup-{29979300 - age}", "workload_type": "job"}
+        yield series("namespace_workload_pod:kube_pod_owner:relabel", {age: 1}, **run, **workload)
     yield use("busy", {ALWAYS: 100})
     labels = {"namespace": "busy", "pod": "busy-5d9c7b8f6-0", "container": "app"}
     yield series("container_cpu_usage_seconds_total", count({DAY: 0.05, 20: 2}), **labels)
@@ -160,6 +165,12 @@ def test_the_highest_cpu_is_not_below_the_present_value(url):
     page = show_application(read(url, deploy("busy")), "busy", SITE)
     assert read_texts(page, ".kf-totals b")[0] == "2 CPU"
     assert read_charts(page, ".kf-totals")[0].words.startswith("Highest ≥ 2 CPU")
+
+
+def test_the_runs_of_a_cronjob_are_one_workload_also_by_the_old_rule(url):
+    peaks = known_answer(read(url, []), BY_ID["workload.memory_peak"]).known
+    (job,) = (line for line in peaks if ("namespace", "nightly") in line.labels)
+    assert (dict(job.labels)["workload"], job.points[0].value) == ("backup", 300 * MIB)
 
 
 def test_a_weeks_restarts_are_those_of_present_and_earlier_pods(url):

@@ -177,7 +177,11 @@ def test_every_peak_is_the_highest_value_of_the_week_in_promtool(query: Query, b
     assert ours == pytest.approx(sorted(theirs))
 
 
-@pytest.mark.parametrize("query", [query for query in LABELLED if not query.peaks_by], ids=lambda query: query.id)
+UNJOINED = [query for query in LABELLED if not query.peaks_by and query.by_day in ("", "steps")]
+"""For the others, see `test_kept_answers.py` and `test_peaks_and_restarts.py`."""
+
+
+@pytest.mark.parametrize("query", UNJOINED, ids=lambda query: query.id)
 def test_every_data_point_matches_promtool(query: Query, built: Built) -> None:
     found = next(result for result in built.facts.queries.known if result.id == query.id)
     known = {one.labels: {p.at.timestamp(): p.value for p in one.points} for one in found.known}

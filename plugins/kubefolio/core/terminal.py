@@ -15,9 +15,14 @@ _CI_COMMAND = re.compile(r"^[^\S\n]*:(?=:[A-Za-z])|##(?=\w*\[)", re.MULTILINE)
 _ARGUMENT = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/:-]*")
 
 
+def is_ci_job() -> bool:
+    """Return whether this is a job of a CI system, which may publish its log and its cache."""
+    return any(map(os.environ.get, ("CI", "TF_BUILD", "BUILD_NUMBER")))
+
+
 def is_owners_computer() -> bool:
     """Return whether this is neither a CI job nor a pod."""
-    return not any(map(os.environ.get, ("CI", "TF_BUILD", "BUILD_NUMBER", "KUBERNETES_SERVICE_HOST")))
+    return not is_ci_job() and not os.environ.get("KUBERNETES_SERVICE_HOST")
 
 
 def is_owners_terminal() -> bool:

@@ -66,7 +66,8 @@ def _count_days(facts: FactSet) -> Value | Windowed:
     is_down = _is_down(facts)
     if not highest:
         return _mark_stopped(0) if is_down else NO_SERIES
-    last = max(highest)
+    first = min(highest)
+    last = max(at for at in highest if not (at - first) % _HOUR)  # the present value has no counterpart a day earlier
     silence = (facts.queries.origin.observed_at or last) - last
     if silence > 2 * _HOUR:
         last += silence // _HOUR * _HOUR

@@ -65,10 +65,7 @@ def answer_beside(facts: FactSet, catalogue: Catalogue, name: str, chart: str = 
 def index_peaks(
     facts: FactSet, catalogue: Catalogue, applications: Collection[Application]
 ) -> dict[tuple[Application, str], Peaks]:
-    """Return the peaks of each application's `cpu` and `memory`, which are those of single containers.
-
-    Adding up all containers for every minute of a week would cost Prometheus many times as much as all other queries.
-    """
+    """Return the peaks of each application: the `cpu` of single workloads, and the `memory` of single containers."""
     owners = index_owners(applications)
     counted = group_series(answer_beside(facts, catalogue, "workload.containers"), owners)
     peaks = {}
@@ -91,7 +88,7 @@ def index_restarts(
     counters = answer_beside(facts, catalogue, "container.restarts", "workload.restarts")
     charted = sum_workloads(steps, owners)
     counted = group_series(counters, owners)
-    watched_since = _find_start_of_steps(steps) if counters.series else None
+    watched_since = _find_start_of_steps(steps, facts.queries.origin.observed_at) if counters.series else None
     restarts = {}
     for application in applications:
         points = charted.get(application, ())
@@ -107,10 +104,10 @@ def index_restarts(
     return restarts
 
 
-def _find_start_of_steps(result: QueryResult) -> datetime | None:
+def _find_start_of_steps(result: QueryResult, asked_at: datetime | None) -> datetime | None:
     """Return the first time of a range query's answer; None if it only has one, or a later step has no data."""
     times = {point.at for series in result.known for point in series.points}
     if len(times) <= 1 or (max(times) - min(times)).total_seconds() >= len(times) * result.step_s:
         return None
-    is_whole = len(times) * result.step_s > result.window_s
+    is_whole = asked_at and round(asked_at.timestamp()) - min(times).timestamp() >= result.window_s
     return min(times) - timedelta(seconds=result.step_s if is_whole else 0)

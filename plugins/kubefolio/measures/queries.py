@@ -26,12 +26,17 @@ WORKLOAD = ("namespace", "workload", "workload_type")
 _EXPORTER = ("instance", "node", *NODE)
 """The labels by which `facts.matching` finds an exporter's node."""
 _CONTAINER = ("namespace", "pod", "container")
+_RESTART_LABELS = (*WORKLOAD, "pod", "uid", "container", "type", "reason")
 _VOLUME_USED = "kubelet_volume_stats_used_bytes"
 _VOLUME_USED_NOW = usage.select_newest(_VOLUME_USED, ", ".join(CLAIM), _VOLUME_USED)
 _VOLUME_SIZE = f"{_VOLUME_USED} + kubelet_volume_stats_available_bytes or kubelet_volume_stats_capacity_bytes"
 """Without the blocks that are reserved for root, as in the percentage of `df`."""
-_CAPACITY = "kubelet_volume_stats_capacity_bytes[7d]"
-_RESIZED = " / ".join(f"{end} by ({', '.join(CLAIM)}) ({end}_over_time({_CAPACITY}))" for end in ("max", "min"))
+_CAPACITY = "kubelet_volume_stats_capacity_bytes"
+_CAPACITY_NOW = f'label_replace({_CAPACITY}, "part", "now", "", "")'
+_RESIZED = " / ".join(
+    f"{end} by ({', '.join(CLAIM)}) ({end}_over_time({_CAPACITY}[7d:4h]) or {_CAPACITY_NOW})" for end in ("max", "min")
+)
+"""It compares the sizes at the points of a volume's chart."""
 _NODES_OF_WEEK = "group by (node) (last_over_time(kube_node_info[7d]))"
 _MUTUAL_TLS = '{connection_security_policy="mutual_tls"}'
 _DENIED = 'cilium_drop_count_total{reason=~"Policy denied|Policy denied by denylist"}'
@@ -71,7 +76,7 @@ def _peak(name: str, promql: str, labels: tuple[str, ...]) -> Query:
 
 
 def _peak_of_nodes(name: str, promql: str, capacity_field: Literal["cpu_cores", "memory_bytes"]) -> Query:
-    return replace(_query(name, promql, _EXPORTER, step_s=300), peaks_by=capacity_field)
+    return replace(_chart(name, promql, _EXPORTER, step_s=300), peaks_by=capacity_field, by_day="steps")
 
 
 def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
@@ -81,16 +86,16 @@ def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = 
     """
     increases = " or ".join(f"increase({counter}[24h])" for counter in blocks)
     zeros = [f"0 * count({counter})" for counter in others]
-    return _over_a_day(_query(name, " or ".join([_add_up(increases), *zeros]), (), HOUR_S))
+    return _over_a_day(_chart(name, " or ".join([_add_up(increases), *zeros])))
 
 
 INSTANT = (
     _query("volume.used", _VOLUME_USED_NOW, CLAIM),
     _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
     _query("volume.resized", _RESIZED, CLAIM),
-    _query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")),
-    _query("container.restarts", usage.CONTAINER_RESTARTS, (*WORKLOAD, "pod", "container", "type", "reason")),
-    _query("workload.containers", usage.CONTAINERS_OF_WEEK, WORKLOAD),
+    replace(_query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")), by_day="containers"),
+    replace(_query("container.restarts", usage.CONTAINER_RESTARTS, _RESTART_LABELS), by_day="restarts"),
+    replace(_query("workload.containers", usage.CONTAINERS_OF_WEEK, WORKLOAD), by_day="highest"),
     _peak("workload.cpu_peak", usage.CPU_PEAK, WORKLOAD),
     _peak("workload.memory_peak", usage.MEMORY_PEAK, WORKLOAD),
     _peak("volume.peak", f"max by ({', '.join(CLAIM)}) (max_over_time({_VOLUME_USED}[1d]))", CLAIM),
@@ -144,10 +149,13 @@ BLOCKS = (
     _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
+_CPU_IN_4_HOURS = usage.by_workload(usage.CPU_IN_4_HOURS, window="4h")
 _RESTARTS_IN_4_HOURS = usage.by_workload(f"increase({RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
 
 USE = (
-    _chart("workload.cpu", usage.by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),
+    replace(_chart("workload.cpu", _CPU_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), by_day="steps"),
     _chart("workload.memory", usage.by_workload(usage.WORKING_SET), WORKLOAD, STEP_OF_USE_S),
-    replace(_chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True),
+    replace(
+        _chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True, by_day="steps"
+    ),
 )

@@ -37,13 +37,23 @@ def select_newest(values: str, identity: str, metric: str, condition: str = "") 
     return f"max by ({identity}) (({values}) and topk by ({identity}) (1, timestamp({metric}){condition}))"
 
 
+def _label_each(label: str, **expressions: str) -> str:
+    """Return the series of all expressions, each with its expression's name in a label."""
+    return " or ".join(f'label_replace({promql}, "{label}", "{name}", "", "")' for name, promql in expressions.items())
+
+
 # --- nodes
 
 
-def _name_exporters(by_exporter: str, metric: str) -> str:
-    """Return values of node exporters with the labels that may name their nodes, for those that have `metric` now."""
-    named = f"topk by ({_EXPORTER}) (1, group by ({_EXPORTER}, nodename) (node_uname_info))"
-    exporters = f"({named} or on ({_EXPORTER}) group by ({_EXPORTER}) ({metric}))"
+def _select_last(metric: str, window: str) -> str:
+    """Return a metric's present series, or with a window, also those that ended in it."""
+    return f"last_over_time({metric}[{window}])" if window else metric
+
+
+def _name_exporters(by_exporter: str, metric: str, window: str = "") -> str:
+    """Return values of node exporters with the labels that may name their nodes, for those that have `metric`."""
+    named = f"topk by ({_EXPORTER}) (1, group by ({_EXPORTER}, nodename) ({_select_last('node_uname_info', window)}))"
+    exporters = f"({named} or on ({_EXPORTER}) group by ({_EXPORTER}) ({_select_last(metric, window)}))"
     return f"({by_exporter}) * on ({_EXPORTER}) group_left (nodename) {exporters}"
 
 
@@ -57,30 +67,45 @@ def _share_of_work(rest_by_cpu: str) -> str:
 
 _NO_WORK = 'node_cpu_seconds_total{mode=~"idle|iowait|steal"}'
 _FIRST_CPU = 'node_cpu_seconds_total{mode="idle",cpu="0"}'
-_INTERRUPTED = f"resets({_FIRST_CPU}[15m]) > 0 or count_over_time({_FIRST_CPU}[15m]) < 2"
 _JUST_BOOTED = f"idelta({_FIRST_CPU}[15m]) < 0"
-_CPU_AT_REST = _add_modes(f"deriv({_NO_WORK}[15m]) unless ignoring (cpu, mode) ({_INTERRUPTED})")
+
+
+def _count_seconds(window: str) -> str:
+    """Return the time from an exporter's last scrape before a window to its latest one, unless the node rebooted."""
+    before = f"{_FIRST_CPU} offset {window}"
+    return f"(timestamp({_FIRST_CPU}) - timestamp({before}) > 0 and {_FIRST_CPU} >= {before})"
+
+
+_WHOLE_WINDOW = f"({_count_seconds('15m')} > 890 / (1 + 1 / count_over_time({_FIRST_CPU}[15m])))"
+"""The seconds of 15 minutes, unless they lack more than one scrape interval."""
+_REST_RATES = f"({_NO_WORK} - {_NO_WORK} offset 15m) / ignoring (cpu, mode) group_left () {_WHOLE_WINDOW}"
+_CPU_AT_REST = _add_modes(f"{_REST_RATES} unless ignoring (cpu, mode) resets({_FIRST_CPU}[15m]) > 0")
 """With `rate`, the time before a series begins, after it ends or during a reboot would count as work."""
 CLUSTER_CPU = f"1 - avg{of_nodes(_CPU_AT_REST, 'cpu', metric=_FIRST_CPU)}"
 NODE_CPU = _share_of_work(_CPU_AT_REST)
 _RATES_NOW = _average_rate(_NO_WORK, f"{_EXPORTER}, cpu, mode")
 NODE_CPU_NOW = _share_of_work(_add_modes(f"{_RATES_NOW} unless on ({_EXPORTER}) ({_JUST_BOOTED})"))
-_AVERAGE_AT_REST = f"sum by ({_EXPORTER}) (avg by ({_EXPORTER}, mode) (deriv({_NO_WORK}[15m])))"
-NODE_CPU_PEAK = _name_exporters(f"1 - {_AVERAGE_AT_REST} unless on ({_EXPORTER}) ({_INTERRUPTED})", _FIRST_CPU)
-"""Like `NODE_CPU`, in a form that's cheap enough for every five minutes of a week."""
+_SECONDS = f"max without (cpu, mode) {_count_seconds('1m')}"
+_SECONDS_AT_REST = f"sum without (mode) (avg without (cpu) ({_NO_WORK} - {_NO_WORK} offset 1m))"
+_WORK = f"sum_over_time(({_SECONDS} - {_SECONDS_AT_REST})[899s:1m])"
+_WINDOW = f"clamp_min(sum_over_time(({_SECONDS})[899s:1m]), 900)"
+NODE_CPU_PEAK = _name_exporters(f"max by ({_EXPORTER}) ({_WORK} / {_WINDOW})", _FIRST_CPU, "5m")
+"""The work of 15 minutes, added up minute by minute. A minute in which the node was off or not scraped has none."""
 
 _MEMORY_AVAILABLE = "node_memory_MemAvailable_bytes"
 _MEMORY_SIZE = "node_memory_MemTotal_bytes"
 CLUSTER_MEMORY = f"1 - sum{of_nodes(_MEMORY_AVAILABLE)} / sum{of_nodes(_MEMORY_SIZE)}"
 
 
-def _share_of_memory(available: str) -> str:
-    return _name_exporters(f"1 - max by ({_EXPORTER}) ({available} / {_MEMORY_SIZE})", _MEMORY_SIZE)
+def _share_of_memory(available: str, window: str = "") -> str:
+    size = _select_last(_MEMORY_SIZE, window)
+    return _name_exporters(f"1 - max by ({_EXPORTER}) (({available}) / {size})", _MEMORY_SIZE, window)
 
 
 NODE_MEMORY = _share_of_memory(_MEMORY_AVAILABLE)
-NODE_MEMORY_PEAK = _share_of_memory(f"min_over_time({_MEMORY_AVAILABLE}[5m])")
-NODE_MEMORY_AVERAGE = _share_of_memory(f"avg_over_time({_MEMORY_AVAILABLE}[5m])")
+NODE_MEMORY_PEAK = _share_of_memory(f"min_over_time({_MEMORY_AVAILABLE}[5m])", "5m")
+"""A node that runs out of memory may be gone by the end of the five minutes."""
+NODE_MEMORY_AVERAGE = _share_of_memory(f"avg_over_time({_MEMORY_AVAILABLE}[5m]) and {_MEMORY_AVAILABLE} offset 5m")
 """For the cluster's peak. In a sum of the nodes' peaks, a pod that moves would count twice."""
 
 
@@ -139,7 +164,7 @@ CONTAINER_CPU = select_newest(
     _average_rate(_CPU_TIME), CONTAINER, _CPU_TIME, f" and count_over_time({_CPU_TIME}[15m]) > 1"
 )
 
-_OWNER = "workload, workload_type, owner_kind, owner_name"
+_OWNER = "workload_type, owner_kind, owner_name"
 _WORKLOAD_TYPES = {"ReplicaSet": "deployment", "StatefulSet": "statefulset", "DaemonSet": "daemonset", "Job": "job"}
 _SOURCE = f"job, service, metrics_path, cpu, {REPLICA}"
 CPU_IN_4_HOURS = f"sum by ({CONTAINER}, {_SOURCE}) (increase({_CPU_TIME}[4h])) / 14400"
@@ -147,32 +172,38 @@ CPU_IN_4_HOURS = f"sum by ({CONTAINER}, {_SOURCE}) (increase({_CPU_TIME}[4h])) /
 
 
 def by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str:
-    """Return the sum over each workload's pods: those that exist, or those that did within a window.
-
-    kube-prometheus-stack has a rule that names a pod's workload. Elsewhere, the pod's owner tells.
-    """
+    """Return the sum over each workload's pods: those that exist, or those that did within a window."""
     return _join_workloads("sum", f"max by ({identity}) ({promql})", window)
 
 
 def _join_workloads(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
     """Return an aggregate over the pods of each workload. `labels` are kept too, and begin with a comma."""
-    sources = ("namespace_workload_pod:kube_pod_owner:relabel", "kube_pod_owner")
-    rule, owner = (f"last_over_time({source}[{window}])" if window else source for source in sources)
-    owners = f"topk by ({_POD}) (1, {rule} or on ({_POD}) {owner})"
-    joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) {owners}"
-    by_owner = f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
-    return f"{aggregate} by (namespace, workload, workload_type{labels}) ({_name_workloads(by_owner)})"
+    return _join_owners(aggregate, _join_pods(aggregate, by_pod, window, labels), labels)
 
 
-def _name_workloads(by_owner: str) -> str:
-    """Return series with the labels of that rule. A Deployment's ReplicaSets count as one, as do a CronJob's runs."""
+def _join_pods(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
+    """Return an aggregate over the pods of each owner, such as a ReplicaSet.
+
+    A store may only get kube-prometheus-stack's rule, which is made from `kube_pod_owner`.
+    """
+    rule = _select_last("namespace_workload_pod:kube_pod_owner:relabel", window and f"{window}:5m")
+    sources = [_select_last("kube_pod_owner", window), f'label_replace({rule}, "owner_name", "$1", "workload", "(.+)")']
+    if window:  # kube-state-metrics may have been down
+        sources.append(_select_last("kube_pod_owner", "24h:4h"))
+    owners = f" or on ({_POD}) ".join(sources)
+    joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) topk by ({_POD}) (1, {owners})"
+    return f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
+
+
+def _join_owners(aggregate: str, by_owner: str, labels: str = "") -> str:
+    """Return an aggregate for each workload. A Deployment's ReplicaSets count as one, as do a CronJob's runs."""
     named = f'label_join({by_owner}, "owner", "/", "owner_kind", "owner_name")'
     named = f'label_replace({named}, "workload", "$1", "owner_name", "(.+)")'
     named = f'label_replace({named}, "workload", "$1", "owner", "ReplicaSet/(.+)-[^-]+")'
     named = f'label_replace({named}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
     for kind, workload_type in _WORKLOAD_TYPES.items():
         named = f'label_replace({named}, "workload_type", "{workload_type}", "owner_kind", "{kind}")'
-    return named
+    return f"{aggregate} by (namespace, workload, workload_type{labels}) ({named})"
 
 
 _KILLED = 'kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
@@ -180,21 +211,29 @@ _KILLED_AT = (
     f"max by ({CONTAINER}, reason) ({_KILLED})"
     f" * on ({CONTAINER}) group_left () max by ({CONTAINER}) (kube_pod_container_status_last_terminated_timestamp)"
 )
-_HIGHEST = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[3d]))"
-_HIGHEST_BEFORE = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[4d] offset 3d))"
-_PEAKS = (
-    f'{_HIGHEST} or label_replace({_HIGHEST_BEFORE}, "reason", "earlier", "", "")'
-    f" or max_over_time(({_KILLED_AT})[7d:10m])"
-)
-CONTAINER_PEAKS = _join_workloads("max", f"({_PEAKS})", "7d", ", container, reason")
-"""The highest memory of each workload's container in the last three days, from every sample.
-
-With the `reason` "earlier", it's that of the four days before. With "OOMKilled", it's the time of its last kill.
-"""
+_PEAKS = f"max by ({CONTAINER}) (max_over_time({WORKING_SET}[1d])) or max_over_time(({_KILLED_AT})[1d:10m])"
+CONTAINER_PEAKS = _join_workloads("max", f"({_PEAKS})", "1d", ", container, reason")
+"""The highest memory of each workload's container. With the `reason` "OOMKilled", it's the time of its last kill."""
 MEMORY_PEAK = _join_workloads("max", f"max by ({_POD}) (max_over_time({WORKING_SET}[1d]))", "1d")
-CPU_PEAK = _join_workloads("max", f"max by ({_POD}) (max_over_time(rate({_CPU_TIME}[15m])[1d:5m]))", "1d")
-"""The highest values of any container of each workload."""
+"""The highest value of any container of each workload."""
 CONTAINERS_OF_WEEK = by_workload(f"last_over_time({WORKING_SET}[7d]) >= bool 0", window="7d")
+
+_LAST_CPU_TIME = _select_last(_CPU_TIME, "15m")
+_ESTIMATES = _label_each(
+    "estimate",
+    counted=f"{_LAST_CPU_TIME} - {_CPU_TIME} offset 15m >= 0 or {_LAST_CPU_TIME}",
+    increase=f"increase({_CPU_TIME}[15m])",
+    rate=f"900 * rate({_CPU_TIME}[15m]) or 0 * {_LAST_CPU_TIME}",
+)
+"""Of a container's CPU seconds in 15 minutes. Each can be too high, so the lowest counts.
+
+Prometheus extrapolates beyond the samples. VictoriaMetrics's `increase` begins before the window, and its `rate` is
+about the few minutes of a young pod. After a gap in the scrapes, the counter has more than these 15 minutes.
+"""
+_CPU_SECONDS = f"sum by ({_POD}, {_SOURCE}) (min without (estimate) ({_ESTIMATES}))"
+_CPU_OF_OWNERS = _join_pods("sum", f"max by ({_POD}) ({_CPU_SECONDS})", "15m")
+CPU_PEAK = _join_owners("max", f"max_over_time(({_CPU_OF_OWNERS})[1d:5m]) / 900")
+"""The busiest 15 minutes of each workload."""
 
 RESTARTS = "kube_pod_container_status_restarts_total"
 _INIT_COUNTER = "kube_pod_init_container_status_restarts_total"
@@ -203,27 +242,23 @@ RESTARTS_WITH_SIDECARS = f"max by ({CONTAINER}) ({RESTARTS} or ({_INIT_COUNTER} 
 
 
 def _read_restarts(counter: str) -> str:
-    """Return a restart counter's `latest` value, its `highest` in a week, and its `earlier` one; none that is 0.
+    """Return a restart counter's `latest`, `highest` and `lowest` value unless it's 0, and when its pod `started`.
 
     Unlike `increase()`, this has the restarts before a pod's first scrape, and while kube-state-metrics moved.
-    The earlier value is that of a week ago, or the first one if Prometheus has no data of that time.
     """
     identity = f"{CONTAINER}, uid"
-    highest = f"max by ({identity}) (max_over_time({counter}[7d]) > 0)"
-    lowest = f"min by ({identity}) (min_over_time({counter}[7d])) > 0"
-    young_pods = "last_over_time(kube_pod_start_time[7d]) > time() - 7 * 86400"
-    week_ago = f"max by ({identity}) (last_over_time({counter}[1h] offset 7d))"
-    earlier = f"({week_ago} > 0 or {lowest} unless on () {week_ago}) unless on ({_POD}, uid) ({young_pods})"
+    started = f"max by ({_POD}, uid) (kube_pod_start_time and on ({_POD}, uid) {counter} > 0)"
     values = {
         "latest": select_newest(f"{counter} > 0", CONTAINER, counter),
-        "highest": highest,
-        "earlier": earlier,
+        "highest": f"max by ({identity}) (max_over_time({counter}[1d]) > 0)",
+        "lowest": f"min by ({identity}) (min_over_time({counter}[1d])) > 0",
+        "started": f"max_over_time(({started})[1d:5m])",
     }
-    return " or ".join(f'label_replace({promql}, "reason", "{name}", "", "")' for name, promql in values.items())
+    return _label_each("reason", **values)
 
 
 _INIT_RESTARTS = _read_restarts(_INIT_COUNTER)
 _ALL_RESTARTS = f'({_read_restarts(RESTARTS)} or label_replace({_INIT_RESTARTS}, "type", "init", "", ""))'
-_RESTARTS_BY_WORKLOAD = _join_workloads("sum", _ALL_RESTARTS, "7d", ", pod, container, type, reason")
+_RESTARTS_BY_WORKLOAD = _join_workloads("max", _ALL_RESTARTS, "1d", ", pod, uid, container, type, reason")
 CONTAINER_RESTARTS = f"{_RESTARTS_BY_WORKLOAD} or 0 * count({RESTARTS})"
 """The series without labels tells a week without restarts from one without kube-state-metrics."""

@@ -41,13 +41,13 @@ def test_wasted_memory_does_not_push_out_a_container_at_its_limit():
     assert (sum(row.is_urgent for row in rows), more) == (1, 1)
 
 
-def test_a_sample_of_metrics_server_is_not_the_highest_average():
+def test_a_sample_of_metrics_server_can_be_the_highest_but_is_no_average():
     sample = thing("metrics.k8s.io/v1beta1", "Pod", "shop/shop-5d9c7b8f6-0")
     sample["containers"] = [{"name": "app", "usage": {"cpu": "3", "memory": "1Mi"}}]
     facts = add_week(read_objects([node("ash"), *list_objects("shop", [container()]), sample]))
     page = show_application(fail(facts, "pod.cpu"), "shop", PRIVATE)
     assert read_texts(page, ".kf-totals b")[0] == "3 CPU"
-    assert " 3 CPU" not in read_charts(page, ".kf-totals")[0].words
+    assert read_charts(page, ".kf-totals")[0].words == "Highest ≥ 3 CPU, on 20 Nov"
 
 
 def with_answers(facts, *results):

@@ -11,6 +11,7 @@ import msgspec
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.core.errors import SourceError
 from kubefolio.core.files import cache_folder
+from kubefolio.core.terminal import is_ci_job
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
@@ -93,6 +94,7 @@ def read_sources(
             kubernetes=sources.kubernetes,
             cluster=locate(stated),
             memory=recall(cluster) if recall else NO_MEMORY,
+            cache_dir=None if is_ci_job() else cache_folder(),
         )
         forget_results(stated)
         return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)

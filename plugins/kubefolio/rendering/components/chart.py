@@ -103,7 +103,7 @@ def draw_chart(
 ) -> Markup:
     """Return a chart of points in order of time; nothing if none is in the window. `top` is the capacity, if any.
 
-    The axis has the unit of the capacity, or else of `headline`, the amount that stands above the chart.
+    The axis has the unit of the capacity, or else of `headline`, the present amount that stands above the chart.
     Without `peaks`, nothing is known about the time between two points, and the words only describe the points.
     """
     shown = points[bisect_left(points, window.start, key=_TIME) :]
@@ -130,6 +130,11 @@ def draw_chart(
         lines.append(fill('<g class="is-dots"><path d="{}"/></g>', dots))
     legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
     legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
+    if len(shown) > 1 and window.step_s < _DAY_S and (window.end - shown[-1].at).total_seconds() >= window.step_s / 2:
+        until = format_day(shown[-1].at, window.end, clock=True)
+        legend.append(fill(" <span>{}</span>", tr("Last point on {time} UTC", time=until)))
+    if peaks and headline > peak.value:
+        peak = Point(window.end, headline)
     return fill(
         _CHART,
         _label_values(axis_top, axis_bottom, symbol, current_language().code),
@@ -206,7 +211,8 @@ def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window,
         return tr("Highest point {amount}, on {day}", amount=amount, day=day)
     may_be_higher = peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at a query's steps
     words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=may_be_higher), day=day)
-    if peaks.average_minutes:
+    # The present value of a node that has just booted, for one, is about a shorter time.
+    if peaks.average_minutes and any(format_amount(point.value, unit) == amount for point in peaks.points):
         return tr("{peak} ({minutes}-minute average)", peak=words, minutes=peaks.average_minutes)
     return words
 

@@ -5,6 +5,7 @@ from msgspec.structs import replace
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.facts.promql_text import close_comment, list_selectors
+from kubefolio.sources.prometheus.present import ask_until_now
 from kubefolio.sources.prometheus.store import Store
 
 _SAMPLES = 288
@@ -14,7 +15,7 @@ _MINUTE_S = 60
 
 def ask_with_coverage(store: Store, query: Query) -> QueryResult:
     """Return the result of a query; if it looks back, with the time for which there's data."""
-    result = store.ask(query)
+    result = ask_until_now(store, query) if query.present else store.ask(query)
     if not query.looks_back_s or isinstance(result.series, Missing) or not result.series:
         return result
     series = store.ask(Query(query.id, _count_observed_seconds(query))).series

@@ -1,7 +1,7 @@
 """Find the highest values of a week, and keep only those, so that a snapshot stays small."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 from operator import attrgetter
 
@@ -10,44 +10,47 @@ from msgspec.structs import replace
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
+from kubefolio.sources.prometheus.kept_answers import BLOCK_S, round_down
 from kubefolio.sources.prometheus.store import Store
-from kubefolio.sources.prometheus.wire import Labels
+from kubefolio.sources.prometheus.week import Part, ask_by_day, join_points
 
-_DAY_S = 86400
-_DAY = timedelta(days=1)
 _VALUE = attrgetter("value")
+_EARLIER = {Untrusted("reason"): Untrusted("earlier")}
 
 
 def ask_for_highest_day(store: Store, query: Query) -> QueryResult:
-    """Return the highest value of each series in the last 7 days, at the start of its day in UTC.
+    """Return the highest value of each series in the last 7 days, at a time of its day in UTC."""
+    return ask_by_day(store, query, _keep_highest)
 
-    The query's ranges are `1d`. They're shortened for the first and the last day, which the week only has a part of.
-    """
-    midnight = store.now.replace(hour=0, minute=0, second=0, microsecond=0)
-    start = store.now - 7 * _DAY
-    parts = (
-        (_shorten_ranges(query, midnight - 6 * _DAY - start), midnight - 6 * _DAY),
-        (replace(query, window_s=5 * _DAY_S, step_s=_DAY_S), midnight),
-        (_shorten_ranges(query, store.now - midnight), store.now),
+
+def ask_for_peaks_of_containers(store: Store, query: Query) -> QueryResult:
+    """Return the highest values of the last three days, and with the `reason` "earlier" those of the days before."""
+    three_days_ago = round_down(store.second - timedelta(days=3), BLOCK_S)
+
+    def join(parts: Sequence[Part]) -> Iterator[Series]:
+        return _keep_highest([_mark_as_earlier(part) if part.end <= three_days_ago else part for part in parts])
+
+    return ask_by_day(store, query, join, three_days_ago)
+
+
+def _mark_as_earlier(part: Part) -> Part:
+    marked = []
+    for series in part.series:
+        labels = _EARLIER | dict(series.labels)
+        marked.append(Series(tuple(sorted(labels.items())), series.points))
+    return part._replace(series=tuple(marked))
+
+
+def _keep_highest(parts: Sequence[Part]) -> Iterator[Series]:
+    """Yield the highest value of each series, at the start of the first part that has it."""
+    dated = (
+        Series(series.labels, (Point(part.start, point.value),))
+        for part in parts
+        for series in part.series
+        for point in series.points
     )
-    days = defaultdict[Labels, list[Point]](list)
-    warnings: tuple[Untrusted, ...] = ()
-    for part, end in parts:
-        result = store.ask(part, end)
-        if isinstance(result.series, Missing):
-            return replace(query.answered(result.series), detail=result.detail)
-        warnings = warnings or result.warnings
-        for series in result.series:
-            for point in series.points:
-                began_at = midnight if point.at > midnight else max(start, point.at - _DAY)
-                days[series.labels].append(Point(began_at, point.value))
-    highest = tuple(Series(labels, (max(days[labels], key=_VALUE),)) for labels in sorted(days))
-    return query.answered(highest, warnings)
-
-
-def _shorten_ranges(query: Query, span: timedelta) -> Query:
-    seconds = max(1, round(span.total_seconds()))
-    return replace(query, promql=query.promql.replace("[1d", f"[{seconds}s"))
+    for series in join_points(dated):
+        yield Series(series.labels, (max(series.points, key=_VALUE),))
 
 
 def keep_peaks_of_nodes(result: QueryResult, nodes: Iterable[Node], capacity_field: str) -> QueryResult:

@@ -4,16 +4,18 @@ Prometheus does that for five minutes. Without this, a node that reboots in four
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import chain
 from statistics import median_high
 
 from msgspec.structs import replace
 
+from kubefolio.facts.base import Untrusted
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.promql_text import STRING, list_selectors, strip_comments
 from kubefolio.facts.series import PROBE_LABELS
-from kubefolio.facts.uptime import HOUR_MIN, Span, Timeline, subtract
+from kubefolio.facts.uptime import DAY_MIN, HOUR_MIN, Span, Timeline, join, subtract
 from kubefolio.sources.prometheus.store import Minutes, Store
 from kubefolio.sources.prometheus.wire import Labels
 
@@ -28,13 +30,25 @@ def ask_sampled_minutes(store: Store, query: Query, minutes: range) -> Minutes:
     answer = store.ask_minutes(query, minutes)
     if not answer.series or not _reads_single_samples(query.promql):
         return answer
-    pauses = store.ask_minutes(_select_pauses(query), range(minutes.start - HOUR_MIN, minutes.stop))
+    pauses = _ask_day_by_day(store, _select_pauses(query), range(minutes.start - HOUR_MIN, minutes.stop))
     gaps = {labels: tuple(_list_unusual(timeline)) for labels, timeline in pauses.series}
     if any(gap.minutes == 1 for gap in chain.from_iterable(gaps.values())):
         for labels, timeline in _ask_skipped_minutes(store, query, minutes):
             gaps[labels] = subtract(gaps.get(labels, ()), timeline)
     series = [(labels, subtract(timeline, gaps.get(labels, ()))) for labels, timeline in answer.series]
     return Minutes(series, (*answer.warnings, *pauses.warnings))
+
+
+def _ask_day_by_day(store: Store, query: Query, minutes: range) -> Minutes:
+    """Return the values of a query that reads dozens of samples for each minute, or raise QueryError."""
+    spans = defaultdict[Labels, list[Span]](list)
+    warnings: list[Untrusted] = []
+    for start in range(0, len(minutes), DAY_MIN):
+        answer = store.ask_minutes(query, minutes[start : start + DAY_MIN])
+        warnings += answer.warnings
+        for labels, timeline in answer.series:
+            spans[labels] += timeline
+    return Minutes([(labels, join(pieces)) for labels, pieces in spans.items()], tuple(warnings))
 
 
 def _reads_single_samples(promql: str) -> bool:
@@ -73,7 +87,7 @@ def _ask_skipped_minutes(store: Store, query: Query, minutes: range) -> Iterator
         is_seldom = f"count_over_time({selector}[10m]) <= 10"
         skipped.append(f"{_group(query, selector)} ({before} and {after} and {is_seldom})")
     one_later = range(minutes.start + 1, minutes.stop + 1)
-    for labels, timeline in store.ask_minutes(replace(query, promql=" or ".join(skipped)), one_later).series:
+    for labels, timeline in _ask_day_by_day(store, replace(query, promql=" or ".join(skipped)), one_later).series:
         yield labels, tuple(replace(span, start=span.start - 1, end=span.end - 1) for span in timeline)
 
 

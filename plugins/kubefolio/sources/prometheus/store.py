@@ -1,11 +1,14 @@
 """Ask a server for the series of one cluster."""
 
-from datetime import datetime
+import zlib
+from datetime import UTC, datetime
+from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import urlencode
 
 import msgspec
 
+from kubefolio.core.cache import read_cached, write_cached
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, Untrusted
@@ -13,6 +16,7 @@ from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.facts.promql_text import add_matcher, has_matcher
 from kubefolio.facts.uptime import LOOKBACK_MIN, Timeline
 from kubefolio.sources.http import UNREADABLE, Connection, FetchError
+from kubefolio.sources.prometheus.kept_answers import KeptAnswers
 from kubefolio.sources.prometheus.wire import (
     NOT_PROMETHEUS,
     AnswerWire,
@@ -65,9 +69,20 @@ class Store:
     cluster: tuple[str, str] | None = None
     """Label and value of our cluster's series."""
     ambiguity: Ambiguity | None = None
+    kept: KeptAnswers | None = None
 
-    def ask(self, query: Query, at: datetime | None = None) -> QueryResult:
-        """Return the result of a query, now or at another time; if it fails, its series are Missing."""
+    @property
+    def second(self) -> datetime:
+        """The time of the collection, as queries have it."""
+        return datetime.fromtimestamp(round(self.now.timestamp()), UTC)
+
+    def ask(self, query: Query, at: datetime | None = None, file: Path | None = None) -> QueryResult:
+        """Return the result of a query, now or at another time; if it fails, its series are Missing.
+
+        A complete answer is kept in `file`, and read from there the next time.
+        """
+        if file and (kept := read_cached(file)):
+            return query.answered(*parse_answer(zlib.decompress(kept), query))
         end = round((at or self.now).timestamp())
         if query.aligned:
             end -= end % query.step_s
@@ -78,7 +93,10 @@ class Store:
                 body = self._get("query", query, time=end)
         except QueryError as error:
             return error.as_result(query)
-        return query.answered(*parse_answer(body, query))
+        series, warnings = parse_answer(body, query)
+        if file and not warnings and not isinstance(series, Missing):
+            write_cached(file, zlib.compress(body, level=1))
+        return query.answered(series, warnings)
 
     def ask_minutes(self, query: Query, minutes: range) -> Minutes:
         """Return the value of each series at the start of each minute, or raise QueryError."""

@@ -10,7 +10,6 @@ from markupsafe import Markup
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
-from kubefolio.facts.metrics import Point
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
@@ -49,12 +48,8 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
             peaks = world.peaks.get((application, resource.name))
             if peaks and not points:  # a short job runs between two points
                 points = (max(peaks.points, key=lambda point: point.value),)
-            if now and resource is CPU and world.current_usage[application].source != "Prometheus":
-                now = None  # metrics-server's sample is too short to compare with averages
-            if peaks and now:
-                peaks = peaks._replace(points=[*peaks.points, Point(window.end, now.value)])
-            elif now and all(now.value > point.value for point in points):
-                peaks = Peaks([Point(window.end, now.value)], is_partial=True)
+            if now and not peaks and all(now.value > point.value for point in points):
+                peaks = Peaks(is_partial=True)
             marks = list(_list_marks(resource, running))
             headline = now.value if now else 0
             if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):

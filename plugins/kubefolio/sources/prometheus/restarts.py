@@ -1,0 +1,61 @@
+"""Read the containers' restart counters: now, at their highest in the last week, and when that week began."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+
+from kubefolio.facts.base import Untrusted
+from kubefolio.facts.metrics import Point, Query, QueryResult, Series
+from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.week import Part, ask_by_day
+from kubefolio.sources.prometheus.wire import Labels
+
+_REASON = Untrusted("reason")
+
+
+def ask_for_restarts(store: Store, query: Query) -> QueryResult:
+    """Return each container's counts with the `reason` "latest", "highest" and "earlier"; none that is 0."""
+    return ask_by_day(store, query, _join, store.second - timedelta(days=7, hours=1))
+
+
+def _join(parts: Sequence[Part]) -> Iterator[Series]:
+    """Yield the counts, added up over the pods that had the same name. The first part is the hour before the week."""
+    before, *week = parts
+    counts = {
+        "latest": _read_highest(week[-1:], "latest"),
+        "highest": _read_highest(week, "highest"),
+        "earlier": _read_earlier(before, week),
+    }
+    totals = defaultdict[Labels, float](float)
+    for reason, by_container in counts.items():
+        for labels, count in by_container.items():
+            kept = [label for label in labels if label[0] != "uid"]
+            totals[tuple(sorted([*kept, (_REASON, Untrusted(reason))]))] += count
+    yield from (Series(labels, (Point(week[-1].end, total),)) for labels, total in totals.items())
+    yield from (series for series in week[-1].series if not series.labels)
+
+
+def _read_earlier(before: Part, week: Sequence[Part]) -> dict[Labels, float]:
+    """Return the counts of a week ago. Without data of that time, return the first counts of pods that are so old."""
+    if before.series:
+        return _read_highest([before], "highest")
+    starts = _read_highest(week, "started")
+    young_pods = {_identify_pod(labels) for labels, at in starts.items() if at > before.end.timestamp()}
+    watched = [part for part in week if part.series]
+    first_counts = _read_highest(watched[:1], "lowest")
+    return {labels: count for labels, count in first_counts.items() if _identify_pod(labels) not in young_pods}
+
+
+def _identify_pod(labels: Labels) -> Labels:
+    return tuple(label for label in labels if label[0] in ("namespace", "pod", "uid"))
+
+
+def _read_highest(parts: Sequence[Part], reason: str) -> dict[Labels, float]:
+    """Return the highest value of each series with this `reason`, by its other labels."""
+    highest = defaultdict[Labels, float](float)
+    for part in parts:
+        for series in part.series:
+            if series.points and (_REASON, reason) in series.labels:
+                labels = tuple(label for label in series.labels if label[0] != _REASON)
+                highest[labels] = max(highest[labels], series.points[-1].value)
+    return highest
