@@ -2,11 +2,13 @@
 
 import os
 import pty
+import select
 import shutil
 import signal
 import socket
 import subprocess
 import sys
+from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
@@ -300,6 +302,23 @@ def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(
         assert "took longer than 0.3 s" in warning
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=0.3)
         assert "Raise sources.gitops.timeout_s" in warning
+
+
+def test_silent_servers_share_one_limit_and_the_next_run_pulls_what_was_left(servers, tmp_path):
+    with ExitStack() as stack:
+        silent = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(7)]
+        files = of_chart("web", servers.http)
+        for number, server in enumerate(silent):
+            files |= of_chart(f"a{number}", f"http://127.0.0.1:{server.getsockname()[1]}")
+        _, warnings = read_applications(tmp_path, files, pull_charts=True, timeout_s=2)
+        assert "left to the next run" in warnings[0]
+        contacted, _, _ = select.select(silent, [], [], 0)
+        assert contacted
+        for server in contacted:
+            server.close()  # another pull would be refused
+        declared, warnings = read_applications(tmp_path, files, pull_charts=True, timeout_s=2)
+    assert declared["web"].is_rendered
+    assert ["try again in 5 minutes" in warning for warning in warnings] == [True] * 7
 
 
 def test_helm_has_neither_the_users_cluster_nor_their_plugins(tmp_path, monkeypatch):

@@ -47,6 +47,8 @@ _BYTES_PER_UNIT = 4
 """How many bytes of a cached chart's manifests cost one unit of work, so that the cache can't fill the memory."""
 _RETRY_AFTER_S = 24 * 3600
 """When a release that failed to render is tried again although nothing changed, since the machine may be the cause."""
+_PAUSE_MINUTES = 5
+"""How long a chart isn't pulled after a timeout, so that not every build waits during an outage."""
 _Item = TypeVar("_Item")
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
@@ -123,7 +125,7 @@ class RemoteCharts:
         pull_s: float = math.inf,
         render_s: float = MAX_RENDER_S,
     ) -> None:
-        """Take the cache folder, and the limits for each Helm command, each pull, and the CPU of each release."""
+        """Take the cache folder, and the limits for a Helm command, all failing pulls, and a release's CPU."""
         self._folder = folder.absolute()
         self._timeout_s = timeout_s
         self._warn = warn
@@ -133,6 +135,7 @@ class RemoteCharts:
         self._failures: dict[str, str] = {}
         self._has_answered: dict[str, bool] = {}
         """By server: True once it has sent a chart, and False if it has only timed out."""
+        self._failed_pulls_s: list[float] = []
 
     def find(self, request: Request) -> list[Manifest] | str:
         """Return a chart's rendered manifests from the cache, or why they aren't there. A miss is noted."""
@@ -162,7 +165,8 @@ class RemoteCharts:
             self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
             return False
         archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
-        warnings = _run_all("Pulling charts", self._pull, archives, MAX_PARALLEL)
+        slow_last = sorted(archives, key=lambda archive: self._locate_timeout(archive).exists())
+        warnings = _run_all("Pulling charts", self._pull, slow_last, MAX_PARALLEL)
         warnings |= _run_all("Rendering releases", self._render, wanted, _count_renderers())
         for warning in sorted(warnings - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
@@ -171,26 +175,51 @@ class RemoteCharts:
     def _locate(self, key: object, suffix: str) -> Path:
         return self._folder / f"{hash_inputs(key)}{suffix}"
 
+    def _locate_timeout(self, archive: Archive) -> Path:
+        """Return the file whose date tells when a pull last timed out with these limits."""
+        return self._locate((archive, self._timeout_s, self._pull_s), ".timeout")
+
     def _pull(self, archive: Archive) -> str:
-        """Pull a chart unless it's cached or its server is silent; return a warning if that fails."""
-        file = self._locate(archive, ".tgz")
-        server = urlsplit(archive.repository).netloc
-        if file.exists() or self._has_answered.get(server) is False:
+        """Pull a chart unless it's cached or has just timed out; return a warning if it's still missing.
+
+        Only failing pulls count towards the total time, so any number of charts can come from servers that work.
+        """
+        if self._locate(archive, ".tgz").exists():
             return ""
+        server = urlsplit(archive.repository).netloc
         timeout_s, option = min((self._timeout_s, "chart_timeout_s"), (self._pull_s, "timeout_s"))
-        try:
-            with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
+        advice = f"Raise sources.gitops.{option}, or try again in {_PAUSE_MINUTES} minutes"
+        too_slow = f"pulling a chart from {server} took longer than {timeout_s:g} s. {advice}"
+        if _is_recent(self._locate_timeout(archive), _PAUSE_MINUTES * 60):
+            return too_slow
+        if self._has_answered.get(server) is not False:
+            if sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
+                problem = f"failing pulls took {self._pull_s:g} s, so some charts are left to the next run"
+                return f"{problem}. Raise sources.gitops.timeout_s"
+            try:
+                self._run_pull(archive, timeout_s)
+            except HelmTimeoutError:
+                self._has_answered.setdefault(server, False)
+            except (HelmError, OSError) as error:
+                return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
+            else:
+                self._has_answered[server] = True
+                return ""
+        with suppress(OSError):
+            write_whole(self._locate_timeout(archive), b"")
+        return too_slow
+
+    def _run_pull(self, archive: Archive, timeout_s: float) -> None:
+        started = time.monotonic()
+        with tempfile.TemporaryDirectory(prefix="kubefolio-") as folder:
+            try:
                 run_helm(_list_pull_arguments(archive), Path(folder), timeout_s)
-                for pulled in Path(folder).iterdir():
-                    if pulled.is_file() and pulled.name not in ("stdout", "stderr"):  # the server chooses its name
-                        write_whole(file, pulled.read_bytes())
-        except HelmTimeoutError:
-            self._has_answered.setdefault(server, False)
-            return f"pulling a chart from {server} took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
-        except (HelmError, OSError) as error:
-            return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
-        self._has_answered[server] = True
-        return ""
+            except HelmError:
+                self._failed_pulls_s.append(time.monotonic() - started)
+                raise
+            for pulled in Path(folder).iterdir():
+                if pulled.is_file() and pulled.name not in ("stdout", "stderr"):  # the server chooses its name
+                    write_whole(self._locate(archive, ".tgz"), pulled.read_bytes())
 
     def _render(self, request: Request) -> str:
         """Render a release into the cache; return a warning if that fails, or has failed with this Helm and limits."""
@@ -202,7 +231,7 @@ class RemoteCharts:
         try:
             helm_changed_at = Path(shutil.which("helm") or "helm").stat().st_ctime
             failure = self._locate((digest, helm_changed_at, self._timeout_s, self._render_s), ".failure")
-            if failure.exists() and time.time() - failure.stat().st_mtime < _RETRY_AFTER_S:
+            if _is_recent(failure, _RETRY_AFTER_S):
                 reason = failure.read_text("utf-8", "replace")
             elif reason := self._run_template(request):
                 write_whole(failure, reason.encode())
@@ -240,6 +269,10 @@ class RemoteCharts:
 def hash_inputs(inputs: object) -> str:
     """Return the name under which the cache keeps the result for an archive or a request."""
     return hashlib.sha256(msgspec.json.encode((CACHE_FORMAT, inputs), order="sorted")).hexdigest()[:32]
+
+
+def _is_recent(file: Path, max_age_s: float) -> bool:
+    return file.exists() and time.time() - file.stat().st_mtime < max_age_s
 
 
 def _count_renderers() -> int:

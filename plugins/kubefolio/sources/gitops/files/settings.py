@@ -26,7 +26,7 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     team: str = ""
     """Annotation or label with an application's team; comes before the usual ones."""
     timeout_s: Seconds = 120.0
-    """Time limit for fetching, and again for pulling each chart."""
+    """Time limit for fetching, for pulling a chart, and for all failing pulls together."""
     max_bytes: Count = 1_000_000_000
     """Size limit for a fetched repository."""
     max_files: Count = 50_000
