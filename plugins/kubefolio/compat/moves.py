@@ -657,6 +657,7 @@ OLD_METHODS = {
     "model.failure.daemons": {"StorageDaemons": "compat.unused.DaemonMethods"},
     "model.failure.losses": {"Loss": "compat.unused.LossMethods"},
     "model.reach.routes": {"RouteJudge": "compat.unused.RouteJudgeMethods"},
+    "model.reach.survey": {"Survey": "compat.unused.SurveyMethods"},
     "pipeline.content": {"Content": "compat.results._ResultMethods"},
     "pipeline.own_pages.application_names": {"ApplicationNames": "compat.lookups.ApplicationNamesMethods"},
     "pipeline.own_pages.cross_links": {"CrossLinks": "compat.results._LinkMethods"},

@@ -76,6 +76,16 @@ class RouteJudgeMethods:
         return restricted - unrestricted
 
 
+class SurveyMethods:
+    """Lends its method to `Survey`."""
+
+    _judge: RouteJudgeMethods
+
+    def list_restricted_hosts(self) -> set[str]:
+        """Return the hosts that admit only private addresses."""
+        return self._judge.list_restricted_hosts()
+
+
 class LossMethods:
     """Lends its method to `Loss`."""
 
