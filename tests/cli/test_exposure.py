@@ -71,6 +71,12 @@ def test_each_class_is_asked_about_once_and_a_skipped_one_stays_unknown(tunnel, 
     assert zones(answer(facts, first, second)) == [ZONE_BY_ANSWER[first], ZONE_BY_ANSWER[second]]
 
 
+def test_a_yes_about_an_unsorted_host_opens_no_other_host_of_its_class():
+    facts = answer(cluster(*HIDDEN, internet=(), unknown=(HOST,)), "yes")
+    assert zones(facts) == ["network", "internet"]
+    assert facts.exposure.unknown == ()
+
+
 @pytest.mark.parametrize("mistake", ["0", "9", "2-1"])
 def test_a_number_outside_the_list_is_asked_again(mistake, capsys):
     assert shop(answer(cluster(*HIDDEN), mistake, "2")).zone == "internet"

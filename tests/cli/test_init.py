@@ -132,9 +132,64 @@ def test_only_a_skipped_class_is_asked_about_again(site):
     write(SITES[site])
     write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
     run("init", ".", "--name", "Ann", answers=["../two.json", "yes", "", "lab.example.org"])
+    assert "To answer what you skipped" in run("init", answers=[""])
     said = run("init", answers=["no"])
     assert re.findall(r"through (\S+)\?", said) == ["class/traefik"]
     assert load_settings(CONFIG).exposure == StatedExposure(("class/nginx",), ("class/traefik",))
+
+
+OWN_YAML = "site_url: https://lab.example.org\nplugins:\n- kubefolio:\n    snapshot: ../two.json\n    exposure:"
+OWN_TOML = '[project]\nsite_url = "https://lab.example.org"\n[project.plugins.kubefolio]\nsnapshot = "../two.json"\n'
+COMMENTED = {
+    "block": """  # 1
+      unknown:  # 2
+      # 3
+      - class/traefik  # 4
+      - class/nginx
+      - class/later  # 5
+      internet:
+        - !ENV [NO_SUCH_HOST, a.example.org]  # 6
+""",
+    "flow": """ {  # 1
+      internet: [a.example.org],  # 2
+      unknown: [  # 3
+        class/traefik,  # 4
+        class/nginx, class/later]  # 5
+      }  # 6
+""",
+    "table": """[project.plugins.kubefolio.exposure]  # 1
+# 2
+internet = [
+  "a.example.org",  # 3
+]
+unknown = [  # 4
+  "class/traefik",  # 5
+  "class/nginx", "class/later",
+]  # 6
+""",
+    "inline table": 'exposure = {internet = ["a.example.org"], unknown = ["class/nginx", "class/later"]}  # 1\n',
+}
+
+
+@pytest.mark.parametrize("form", COMMENTED)
+def test_an_answer_keeps_the_comments_and_the_other_entries_of_the_option(form):
+    file, start = ("zensical.toml", OWN_TOML) if "table" in form else ("mkdocs.yml", OWN_YAML)
+    write({file: start + COMMENTED[form]})
+    write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
+    run("init", answers=["yes", "no"])
+    expected = StatedExposure(("a.example.org", "class/nginx"), ("class/traefik",), ("class/later",))
+    assert load_settings(CONFIG).exposure == expected
+    own_text = re.compile(r"# \d|!ENV")
+    assert own_text.findall(Path(file).read_text("utf-8")) == own_text.findall(COMMENTED[form])
+
+
+@pytest.mark.parametrize("entries", ["&mine [class/nginx]", "!ENV [NO_SUCH_LIST, [class/nginx]]"])
+def test_a_list_with_an_anchor_or_from_a_variable_is_left_to_the_owner(entries):
+    before = f"{OWN_YAML}\n      unknown: {entries}\n"
+    write({CONFIG: before})
+    write_snapshot(cluster(ingress("nginx", "")), Path("../two.json"))
+    assert "'unknown' in line 6 uses !ENV or an anchor" in run("init", answers=["yes"], code=2)
+    assert CONFIG.read_text("utf-8") == before
 
 
 def test_the_site_in_this_folder_answers_nothing_for_a_new_one():

@@ -25,8 +25,9 @@ from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.facts.snapshot import PRIVATE_MODE
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.reach.ports import ALLOW_LIST, MASQUERADED
-from kubefolio.model.reach.statements import name_entry
+from kubefolio.model.reach.statements import list_names, matches_host, name_entry
 from kubefolio.model.reach.suggestions import (
+    SOME_SERVICE,
     is_local_host,
     list_tailnet_entrances,
     looks_private,
@@ -125,6 +126,11 @@ def has_question(facts: FactSet) -> bool:
     return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts))
 
 
+def can_ask(facts: FactSet) -> bool:
+    """Return whether there's anything to ask, if only whether a router forwards a port."""
+    return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_forwardable(facts))
+
+
 @frozen
 class _Question:
     """Asks whether the internet reaches a gateway, or what no gateway decides."""
@@ -138,7 +144,7 @@ class _Question:
 
 def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposure | None:
     """Ask once about each gateway or class whose zone isn't known. Return None without any answer."""
-    if facts.edition == "public" or facts.example or not (_list_unsettled(facts) or _list_forwardable(facts)):
+    if not can_ask(facts):
         return None
     _say(_introduce(facts))
     stated = replace(facts.exposure or StatedExposure(), unknown=())
@@ -146,15 +152,26 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
     skipped: list[str] = []
     for question in _list_questions(facts):
         if answered and _is_open(state_exposure(facts, stated), question):
-            continue
-        if answer := _ask_one(facts, stated, question, ask):
+            answered += question.entries
+        elif answer := _ask_one(facts, stated, question, ask):
             stated = answer
             answered += question.entries
         elif _list_unsettled(facts):
             skipped += question.entries
     if not answered:
         return None
-    return _close_the_rest(facts, replace(stated, unknown=tuple(skipped)), answered)
+    unknown = dict.fromkeys([*_list_still_unsorted(facts, answered), *skipped])
+    return _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
+
+
+def _list_still_unsorted(facts: FactSet, answered: Collection[str]) -> list[str]:
+    """Return the owner's entries in `exposure.unknown` that no answer was about."""
+    names = {*answered, SOME_SERVICE}
+    for way in _list_unknown_ways(facts):
+        if {name_entry(way), *name_exactly(way)}.intersection(answered):
+            names.update([name_entry(way), *list_names(way.through, way.entrance)])
+    before = facts.exposure.unknown if facts.exposure else ()
+    return [entry for entry in before if not any(matches_host(entry, name) for name in names)]
 
 
 def _say(lines: Iterable[str]) -> None:
@@ -194,7 +211,9 @@ def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
         for way in in_question.intersection(application.ways):
             if way.through not in GATEWAY_KINDS and before_routes.intersection(way.hops):
                 continue  # a gateway's own port is settled with its routes
-            by_gateway[_name_gateway(way)].setdefault(way, set()).add(application.name)
+            is_about_hosts = survey_of(facts).statements.is_unsorted(way.hosts) and not looks_private(way)
+            gateway = _OTHERS if is_about_hosts else _name_gateway(way)  # a yes mustn't open the gateway's other hosts
+            by_gateway[gateway].setdefault(way, set()).add(application.name)
     return by_gateway
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import click
 
-from kubefolio.cli.advice.exposure import ask_exposure, has_question
+from kubefolio.cli.advice.exposure import ask_exposure, can_ask, has_question
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.own_options import describe_edit, list_origins, to_option
 from kubefolio.cli.setup.more_sources import find_more_sources
@@ -28,10 +28,11 @@ from kubefolio.config.mkdocs_yml import (
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, SettingsError
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.guesses import count_awaiting_helm
 from kubefolio.scaffold.join import Edit
-from kubefolio.scaffold.join.setting import set_option
+from kubefolio.scaffold.join.setting import set_option, set_options
 from kubefolio.scaffold.join.yaml_file import find_holder
 from kubefolio.scaffold.layout import find_values
 from kubefolio.scaffold.values import is_loopback
@@ -40,13 +41,23 @@ from kubefolio.scaffold.values import is_loopback
 def complete_site(address: str, *, asks: bool) -> list[Finding]:
     """Save what the site in this folder lacks and the owner now tells; return the changes."""
     changes = complete_sources(asks=asks)
-    if asks and not Path(find_values()).exists() and _may_pull(read_own_settings()):  # our image has no Helm
-        ask_charts(read_facts())
-    if asks and _lacks_exposure() and (stated := ask_exposure(read_facts(), ask)):
-        changes.append(_save_option(("exposure",), to_option(stated)))
-    if asks and not address and lacks_address(CONFIG):
+    if not asks:
+        return [*changes, *save_address(address)]
+    has_skipped = read_own_settings().is_example
+    if not Path(find_values()).exists() and _may_pull(read_own_settings()):  # our image has no Helm
+        facts = read_facts()
+        has_skipped |= _can_ask_charts(facts) and not ask_charts(facts)
+    if _lacks_exposure() and can_ask(facts := read_facts()):
+        stated = ask_exposure(facts, ask)
+        changes += [_save_exposure(stated)] if stated else []
+        has_skipped |= not stated
+    if not address and lacks_address(CONFIG):
         address = ask_address()
-    return [*changes, *save_address(address)]
+        has_skipped |= not address
+    changes += save_address(address)
+    if has_skipped and not changes:
+        return [Finding("skipped", "To answer what you skipped, type in the site's folder: kubefolio init")]
+    return changes
 
 
 def complete_sources(*, asks: bool, is_new: bool = False) -> list[Finding]:
@@ -182,6 +193,20 @@ def _lacks_exposure() -> bool:
     return not (is_answered or options.get("clusters"))
 
 
+def _save_exposure(stated: StatedExposure) -> Finding:
+    """Save an answer. Of an option that's there already, only the lists that change are touched."""
+    before = read_options(CONFIG).get("exposure")
+    if not before:
+        return _save_option(("exposure",), to_option(stated))
+    empty: dict[str, list[str]] = {"network": [], "unknown": []}
+    changed: dict[tuple[str, ...], object] = {}
+    for name, entries in (empty | to_option(stated)).items():
+        if entries != (empty | before).get(name):
+            changed["plugins", PLUGIN, "exposure", name] = entries
+    file, _ = next(find_options(CONFIG))
+    return _save_text(file, set_options(file, changed))
+
+
 def _save_option(keys: tuple[str, ...], value: object) -> Finding:
     for file, _ in find_options(CONFIG):
         return _save(file, ("plugins", PLUGIN, *keys), value)
@@ -189,7 +214,11 @@ def _save_option(keys: tuple[str, ...], value: object) -> Finding:
 
 
 def _save(file: Path, keys: tuple[str, ...], value: object) -> Finding:
-    edit = Edit.keeping_form(file, set_option(file, keys, value))
+    return _save_text(file, set_option(file, keys, value))
+
+
+def _save_text(file: Path, text: str) -> Finding:
+    edit = Edit.keeping_form(file, text)
     edit.save()
     return describe_edit(edit)
 
@@ -211,15 +240,19 @@ def ask_charts(facts: FactSet) -> bool:
 
     A yes overrides `pull_charts` until the command ends, so don't ask inside a shorter `override`.
     """
-    remote = count_awaiting_helm(facts)
-    if not remote or not shutil.which("helm") or "pull_charts" in read_overrides():
+    if not _can_ask_charts(facts):
         return False
+    remote = count_awaiting_helm(facts)
     context = click.get_current_context()
     question = f"\n  {_describe_remote(remote)} Rendering them contacts their servers.\n  Render them with Helm?"
     if not (context.params.get("pull_charts") or click.confirm(question, err=True)):
         return False
     context.with_resource(override(pull_charts=True))
     return True
+
+
+def _can_ask_charts(facts: FactSet) -> bool:
+    return bool(count_awaiting_helm(facts) and shutil.which("helm")) and "pull_charts" not in read_overrides()
 
 
 def _describe_remote(number: int) -> str:

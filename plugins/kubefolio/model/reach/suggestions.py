@@ -18,6 +18,7 @@ from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME, UNEXPLA
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
 
+SOME_SERVICE = "service/NAMESPACE/NAME"
 _ABOUT_FORWARDING = (MAY_BE_FORWARDED, UNEXPLAINED_TARGET)
 _ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, *_ABOUT_FORWARDING)
 _LOCAL_SUBDOMAINS = (".local", ".lan", ".internal")
@@ -31,7 +32,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
     for way in [way for way in ways if not way.is_entrance] or ways:  # its routes stand for a gateway
         unknown.update(_list_settling_entries(located, way))
     unknown.difference_update(stated.internet or (), stated.network)
-    entries = sorted(filter(is_entry, unknown)) or ["service/NAMESPACE/NAME"]
+    entries = sorted(filter(is_entry, unknown)) or [SOME_SERVICE]
     return format_option(stated.internet, stated.network, entries)
 
 

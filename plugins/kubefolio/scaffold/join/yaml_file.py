@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import sys
 import textwrap
 from collections.abc import Mapping
@@ -81,14 +82,26 @@ def extend(text: str, node: yaml.Node | None, new: object) -> str:
     return _append_block(text, node, new)
 
 
-def replace_block(text: str, node: yaml.MappingNode, new: object) -> str:
-    """Return YAML with another mapping in place of a block mapping. Its comment lines stay, below the new one."""
-    lines = text.split("\n")
-    start = node.value[0][0].start_mark
-    block = slice(start.line, node.end_mark.line)
-    comments = [line for line in lines[block] if _is_filler(line, sys.maxsize)]
-    lines[block] = [_dump_block(new, start.column).rstrip("\n"), *comments]
-    return "\n".join(lines)
+def set_list(text: str, key: yaml.Node, old: yaml.SequenceNode, new: list[str]) -> str:
+    """Return YAML with other items in a key's list. Lines with the owner's comments stay, if need be as comments."""
+    if len(old.value) <= len(new) and all(map(_stands_for, old.value, new)):
+        added = new[len(old.value) :]
+        return extend(text, old, added) if added else text
+    start = key.end_mark.index
+    end = old.end_mark.index if old.flow_style else text.index("\n", old.value[-1].end_mark.index)
+    line_start = text.rfind("\n", 0, start) + 1
+    comments = keep_comments(text[key.start_mark.index : end], key.start_mark.column)
+    return f"{text[:line_start]}{comments}{text[line_start:start]}: {json.dumps(new)}{text[end:]}"
+
+
+def _stands_for(item: yaml.Node, value: str) -> bool:
+    return item.tag == "!ENV" or item.value == value
+
+
+def keep_comments(replaced: str, column: int) -> str:
+    """Return each line that has a comment as a comment line, so that it still shows what it's about."""
+    lines = (line.strip().removeprefix("# ") for line in replaced.splitlines() if "#" in line)
+    return "".join(f"{' ' * column}# {line}\n" for line in lines)
 
 
 def _add_key(text: str, key: str, new: object) -> str:
