@@ -255,7 +255,7 @@ def test_releases_that_are_applied_by_hand_are_rendered(servers, tmp_path, take_
 @pytest.mark.usefixtures("own_cache")
 @pytest.mark.parametrize("is_new", [True, False])
 def test_init_renders_the_charts_only_after_a_yes(servers, tmp_path, monkeypatch, take_rendered, is_new):
-    write(tmp_path / "infra", of_chart("web", servers.http))
+    write(tmp_path / "infra", of_chart("web", servers.http) | of_chart("gone", servers.http, version="9.9.9"))
     (tmp_path / "site").mkdir()
     monkeypatch.chdir(tmp_path / "site")
     monkeypatch.setenv("KUBECONFIG", os.devnull)
@@ -268,6 +268,7 @@ def test_init_renders_the_charts_only_after_a_yes(servers, tmp_path, monkeypatch
         assert not (tmp_path / "calls").exists()
     said = run(*init, answers=["y", *defaults])
     assert said.count("contacts their servers") == 1
+    assert said.count("can't pull the chart web 9.9.9") == 1
     assert load_settings(CONFIG).sources.gitops.pull_charts
     assert "--pull-charts" not in said + run("doctor")
     assert take_rendered() == ["web"]

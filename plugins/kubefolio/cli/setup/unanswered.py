@@ -30,6 +30,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.problems import select_problems
 from kubefolio.model.guesses import count_awaiting_helm
 from kubefolio.scaffold.join import Edit
 from kubefolio.scaffold.join.setting import set_option, set_options
@@ -106,10 +107,23 @@ def read_facts() -> FactSet:
     """Return the facts of the site's sources; none, after a warning, if they can't be read."""
     try:
         with override(edition="private"):
-            return OwnSite().edition.facts
+            site = OwnSite()
     except KubefolioError as error:
         show([Finding("warning", str(error))], err=True)
         return FactSet()
+    _warn_of_charts(site)
+    return site.edition.facts
+
+
+def _warn_of_charts(site: OwnSite) -> None:
+    """Show the first problem with a chart, once in a command."""
+    problems = select_problems(finding.text for finding in site.problems)
+    details = [problem.detail for problem in problems if problem.kind == "chart"]
+    context = click.get_current_context(silent=True)
+    if details and context and not context.meta.get("warned_of_charts"):
+        context.meta["warned_of_charts"] = True
+        more = f"\nTo see all {len(details)} problems with charts: kubefolio doctor" if len(details) > 1 else ""
+        show([Finding("warning", details[0] + more)], err=True)
 
 
 def lacks_address(config: Path) -> bool:

@@ -12,7 +12,7 @@ import shutil
 import tempfile
 import time
 from collections.abc import Callable, Collection
-from concurrent.futures import ThreadPoolExecutor, as_completed
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar
@@ -20,6 +20,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 
+from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.files import write_whole
 from kubefolio.core.processes import count_workers
 from kubefolio.core.progress import report_progress
@@ -49,6 +50,8 @@ _RETRY_AFTER_S = 24 * 3600
 """When a release that failed to render is tried again although nothing changed, since the machine may be the cause."""
 _PAUSE_MINUTES = 5
 """How long a chart isn't pulled after a timeout, so that not every build waits during an outage."""
+_WAKE_S = 0.2
+"""A waiting thread only notices Ctrl-C when it wakes, if the signal came just before it began to wait."""
 _Item = TypeVar("_Item")
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
@@ -167,7 +170,13 @@ class RemoteCharts:
         archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
         slow_last = sorted(archives, key=lambda archive: self._locate_timeout(archive).exists())
         warnings = _run_all("Pulling charts", self._pull, slow_last, MAX_PARALLEL)
-        warnings |= _run_all("Rendering releases", self._render, wanted, _count_renderers())
+        pulled = []
+        for request in wanted:
+            if all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
+                pulled.append(request)
+            else:
+                self._failures[hash_inputs(request)] = "Helm couldn't pull its chart"
+        warnings |= _run_all("Rendering releases", self._render, pulled, _count_renderers())
         for warning in sorted(warnings - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
@@ -193,7 +202,7 @@ class RemoteCharts:
         if _is_recent(self._locate_timeout(archive), _PAUSE_MINUTES * 60):
             return too_slow
         if self._has_answered.get(server) is not False:
-            if sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
+            if exact_sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
                 problem = f"failing pulls took {self._pull_s:g} s, so some charts are left to the next run"
                 return f"{problem}. Raise sources.gitops.timeout_s"
             try:
@@ -224,9 +233,6 @@ class RemoteCharts:
     def _render(self, request: Request) -> str:
         """Render a release into the cache; return a warning if that fails, or has failed with this Helm and limits."""
         digest = hash_inputs(request)
-        if not all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
-            self._failures[digest] = "Helm couldn't pull its chart"
-            return ""
         self._failures[digest] = "Helm couldn't render its chart"  # only read if it has no manifests
         try:
             helm_changed_at = Path(shutil.which("helm") or "helm").stat().st_ctime
@@ -284,16 +290,23 @@ def _count_renderers() -> int:
 
 def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> set[str]:
     """Run Helm for each item in parallel, report the progress, and return the warnings."""
-    warnings = set()
+    warnings: set[str] = set()
+    pending: set[Future[str]] = set()
     with ThreadPoolExecutor(workers) as pool:
         try:
-            finished = as_completed([pool.submit(run, item) for item in items])
-            for done in range(len(items)):
-                report_progress(f"{step}, {done} of {len(items)}")
-                warnings.add(next(finished).result())
+            pending.update(pool.submit(run, item) for item in items)
+            while pending:
+                report_progress(f"{step}, {len(items) - len(pending)} of {len(items)}")
+                finished, _ = wait(pending, _WAKE_S, FIRST_COMPLETED)
+                if finished:
+                    future = finished.pop()
+                    pending.remove(future)
+                    warnings.add(future.result())
         except BaseException:
             pool.shutdown(wait=False, cancel_futures=True)
-            stop_helm()
+            while running := [future for future in pending if future.running()]:  # one may be about to start Helm
+                stop_helm()
+                wait(running, _WAKE_S)
             raise
     return warnings
 
