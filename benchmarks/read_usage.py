@@ -27,7 +27,7 @@ from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.recording.history import write_uptime
 from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.pipeline.recording.traffic import keep_traffic
-from kubefolio.privacy.aliases import AliasSettings
+from kubefolio.privacy.aliases import AliasSettings, read_key
 from kubefolio.sources import prometheus
 
 ROUND_S = 900
@@ -59,6 +59,7 @@ def read_rounds(server: Server, applications: int, later_rounds: int, folder: Pa
     """Ask all queries every 15 minutes, with a history and a cache in a folder. Stop after a round with faults."""
     world = list(build_world(applications))
     aliases = AliasSettings(key_file=str(folder / "key"))
+    read_key(aliases, ignore)  # a deployed builder has one, and the history needs it to recall uptime
     settings = Settings(edition="private", history=str(folder / "history.jsonl"), aliases=aliases)
     source = prometheus.PrometheusSettings(url=server.url, timeout_s=server.timeout_s)
     cache: dict[str, Any] = {"cache_dir": folder / "answers"} if _HAS_CACHE else {}

@@ -10,6 +10,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import DAY_MIN, Timeline, combine, count_observed, intersect, minute_of, subtract
+from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.sources.prometheus.requests import ask_whole_minutes
 from kubefolio.sources.prometheus.store import Store
 
@@ -51,12 +52,12 @@ def read_unready_minutes(store: Store, cluster: FactSet, days: Iterable[range]) 
             unready[labels["namespace"], labels["service"]].append(timeline)
         for labels, timeline in ask_whole_minutes(store, _STOPPED, day) if answer else ():
             stopped[labels["namespace"], labels["deployment"] or labels["statefulset"]].append(timeline)
-    workloads = seen(cluster.deployments, cluster.stateful_sets)
-    down = {Backend(*map(Untrusted, service)): combine(pieces, min) for service, pieces in unready.items()}
-    for service in seen(cluster.services):
-        backend = Backend(service.namespace, service.name)
-        if backend in down:
-            selected = filter(service.selects, workloads)
-            idle = [combine(stopped[workload.namespace, workload.name], min) for workload in selected]
-            down[backend] = subtract(down[backend], intersect(idle))
-    return down
+    services = index_pod_selectors(seen(cluster.services))
+    idle = defaultdict[tuple[str, ...], list[Timeline]](list)
+    for workload in seen(cluster.deployments, cluster.stateful_sets) if unready else ():
+        for service in services.find(workload.labels, workload.namespace):
+            idle[service.namespace, service.name].append(combine(stopped[workload.namespace, workload.name], min))
+    return {
+        Backend(*map(Untrusted, service)): subtract(combine(pieces, min), intersect(idle[service]))
+        for service, pieces in unready.items()
+    }

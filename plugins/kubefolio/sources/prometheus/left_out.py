@@ -12,7 +12,7 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.merge import seen
 from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.uptime import HostUptime, ProbeRole, Span, Timeline, clip, combine, join, minute_of, subtract
-from kubefolio.facts.workloads import Workload
+from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
 from kubefolio.sources.prometheus.wire import Labels
 
@@ -66,13 +66,12 @@ class LeftOut:
     @cached_property
     def _creations(self) -> dict[Backend, list[datetime]]:
         cluster = self._services.cluster
-        by_namespace = defaultdict[str, list[Workload]](list)
+        services = index_pod_selectors(seen(cluster.services))
+        creations = defaultdict[Backend, list[datetime]](list)
         for workload in seen(cluster.deployments, cluster.stateful_sets):
-            by_namespace[workload.namespace].append(workload)
-        creations = {}
-        for service in seen(cluster.services):
-            times = (workload.created_at for workload in filter(service.selects, by_namespace[service.namespace]))
-            creations[Backend(service.namespace, service.name)] = list(filter(None, times))
+            for service in services.find(workload.labels, workload.namespace):
+                if workload.created_at:
+                    creations[Backend(service.namespace, service.name)].append(workload.created_at)
         return creations
 
     @property
