@@ -12,13 +12,16 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.sources import prometheus
+from kubefolio.sources.prometheus.present import ask_until_now
+from kubefolio.sources.prometheus.restarts import ask_for_restarts
+from kubefolio.sources.prometheus.store import Store
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, running_front, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
 from tests.real.test_charts import use
 from tests.real.test_peaks_and_restarts import ALWAYS, list_series
 
-OF_A_WEEK = tuple(query for query in CATALOGUE.queries if query.present or query.by_day or query.peaks_by)
+OF_A_WEEK = tuple(query for query in CATALOGUE.queries if query.present or query.parts or query.peaks_by)
 PEAK = (CATALOGUE.by_id["workload.memory_peak"],)
 SCRAPED = {5 * DAY + 7: 1, 3 * DAY + 11: None, 2 * DAY: 1}
 
@@ -54,6 +57,15 @@ def test_each_round_of_a_day_equals_a_reading_with_an_empty_cache(urls, store, e
         results = read(urls[store], tmp_path, OF_A_WEEK, age)
         assert results == read(urls[store], None, OF_A_WEEK, age)
         assert sum(bool(result.known) for result in results) > 10
+
+
+@pytest.mark.parametrize("hours", [4, 24])
+def test_the_shorter_parts_of_a_large_cluster_give_the_same_result(urls, hours):
+    connection = prometheus.connect(prometheus.PrometheusSettings(url=urls[0]))
+    stores = [Store(connection, NOW - timedelta(minutes=137), longest_part_s=seconds) for seconds in (0, hours * 3600)]
+    for name, ask in {"container.restarts": ask_for_restarts, "workload.restarts": ask_until_now}.items():
+        whole, joined = (ask(store, CATALOGUE.by_id[name]).known for store in stores)
+        assert whole == joined != ()
 
 
 def test_the_next_round_only_asks_about_both_ends_of_the_week(front, tmp_path):
@@ -114,5 +126,5 @@ def test_neither_git_nor_the_cache_of_a_ci_job_gets_an_answer(urls, tmp_path, mo
 def test_the_parts_add_up_to_the_servers_own_answer_about_the_week(urls, name, age):
     query = CATALOGUE.by_id[name]
     for url in urls:
-        joined, whole = read(url, queries=(query, replace(query, by_day="")), age=age)
+        joined, whole = read(url, queries=(query, replace(query, parts="")), age=age)
         assert joined.known[0].points[0].value == pytest.approx(whole.known[0].points[0].value)

@@ -116,6 +116,8 @@ def list_series():
         yield series("container_memory_working_set_bytes", {age: mibs * MIB, age - 3: None}, container="app", **run)
         workload = {"workload": f"backup-{29979300 - age}", "workload_type": "job"}
         yield series("namespace_workload_pod:kube_pod_owner:relabel", {age: 1}, **run, **workload)
+    yield own("late", "gone", {2 * DAY + HOUR: 1, 2 * DAY: None})
+    yield restart("late", {2 * DAY + HOUR: 40, 2 * DAY: None}, "gone")
     yield use("busy", {ALWAYS: 100})
     labels = {"namespace": "busy", "pod": "busy-5d9c7b8f6-0", "container": "app"}
     yield series("container_cpu_usage_seconds_total", count({DAY: 0.05, 20: 2}), **labels)
@@ -177,6 +179,10 @@ def test_a_weeks_restarts_are_those_of_present_and_earlier_pods(url):
     facts = read(url, [one for objects, _series, _expected in RESTARTS.values() for one in objects])
     shown = {name: read_restarts(facts, name) for name in RESTARTS}
     assert shown == {name: ["Restarts, last 7 days", case[2]] for name, case in RESTARTS.items()}
+
+
+def test_the_old_restarts_of_a_pod_that_was_scraped_late_are_not_this_weeks(url):
+    assert "40" not in read_restarts(read(url, deploy("late"), 2 * DAY - 20), "late")[1]
 
 
 def test_half_an_hour_of_data_says_nothing_about_a_week(url):

@@ -177,7 +177,7 @@ def test_every_peak_is_the_highest_value_of_the_week_in_promtool(query: Query, b
     assert ours == pytest.approx(sorted(theirs))
 
 
-UNJOINED = [query for query in LABELLED if not query.peaks_by and query.by_day in ("", "steps")]
+UNJOINED = [query for query in LABELLED if not query.peaks_by and not query.parts]
 """For the others, see `test_kept_answers.py` and `test_peaks_and_restarts.py`."""
 
 

@@ -31,7 +31,7 @@ CASES = [f"{life}-{interval}" for life in LIVES for interval in (15, 30, 60)]
 
 
 class Story:
-    """A node and a workload of two pods. Each uses 90% of a core for three minutes, and otherwise 10%."""
+    """A node and the two pods of a rollout. Each uses 90% of a core for three minutes, and otherwise 10%."""
 
     def __init__(self, name):
         """Place the burst and the scrapes by the name."""
@@ -62,7 +62,7 @@ class Story:
                 for number in range(2):
                     pod = f'namespace="{self.name}",pod="web-{number}"'
                     values[f'container_cpu_usage_seconds_total{{{pod},container="app",id="{start}"}}'] = work
-                    values[f'kube_pod_owner{{{pod},owner_kind="StatefulSet",owner_name="web"}}'] = 1
+                    values[f'kube_pod_owner{{{pod},owner_kind="ReplicaSet",owner_name="web-{number}"}}'] = 1
                 yield from (f"{name} {value} {int(NOW.timestamp()) - END_S + at}\n" for name, value in values.items())
 
 

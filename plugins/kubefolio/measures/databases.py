@@ -44,7 +44,7 @@ def _name_database(promql: str) -> str:
 def _count_minutes(name: str, promql: str, window: str) -> Query:
     present = f"group {_BY_DATABASE} ({_name_database(promql)})"
     minutes = f"max {_BY_DATABASE} (count_over_time(({present})[{window}:1m]))"
-    return Query(name, minutes, _LABELS, by_day="sum" if window == "7d" else "")
+    return Query(name, minutes, _LABELS, parts="sum" if window == "7d" else "")
 
 
 def _count_minutes_since(first_or_last: str, present: str) -> str:
@@ -64,8 +64,8 @@ _FIRST_SEEN = Query(
     "databases.first_seen", f"{_EARLIER} * {_WEEK // _MINUTE} or {_count_minutes_since('min', _PRESENT)}", _LABELS
 )
 _LAST_SEEN = Query("databases.last_seen", _count_minutes_since("max", _PRESENT), _LABELS)
-_WATCHED = Query("databases.watched", "count_over_time(group(up)[7d:1m])", by_day="sum")
-_WATCHED_SINCE = Query("databases.watched_since", _count_minutes_since("min", "group(up)"), by_day="oldest")
+_WATCHED = Query("databases.watched", "count_over_time(group(up)[7d:1m])", parts="sum")
+_WATCHED_SINCE = Query("databases.watched_since", _count_minutes_since("min", "group(up)"), parts="oldest")
 _REPLAY_LAG = "cnpg_pg_stat_replication_replay_lag_seconds"
 _LAG = Query("databases.lag", f"max {_BY_DATABASE} ({_name_database(f'max_over_time({_REPLAY_LAG}[24h])')})", _LABELS)
 _LAG_OBSERVED = _count_minutes("databases.lag_observed", _REPLAY_LAG, "24h")

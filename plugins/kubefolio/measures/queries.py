@@ -76,7 +76,7 @@ def _peak(name: str, promql: str, labels: tuple[str, ...]) -> Query:
 
 
 def _peak_of_nodes(name: str, promql: str, capacity_field: Literal["cpu_cores", "memory_bytes"]) -> Query:
-    return replace(_chart(name, promql, _EXPORTER, step_s=300), peaks_by=capacity_field, by_day="steps")
+    return replace(_chart(name, promql, _EXPORTER, step_s=300), peaks_by=capacity_field)
 
 
 def _count_blocks(name: str, blocks: tuple[str, ...], others: tuple[str, ...] = ()) -> Query:
@@ -93,9 +93,9 @@ INSTANT = (
     _query("volume.used", _VOLUME_USED_NOW, CLAIM),
     _query("volume.size", usage.select_newest(_VOLUME_SIZE, ", ".join(CLAIM), _VOLUME_USED), CLAIM),
     _query("volume.resized", _RESIZED, CLAIM),
-    replace(_query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")), by_day="containers"),
-    replace(_query("container.restarts", usage.CONTAINER_RESTARTS, _RESTART_LABELS), by_day="restarts"),
-    replace(_query("workload.containers", usage.CONTAINERS_OF_WEEK, WORKLOAD), by_day="highest"),
+    replace(_query("container.peaks", usage.CONTAINER_PEAKS, (*WORKLOAD, "container", "reason")), parts="containers"),
+    replace(_query("container.restarts", usage.CONTAINER_RESTARTS, _RESTART_LABELS), parts="restarts"),
+    replace(_query("workload.containers", usage.CONTAINERS_OF_WEEK, WORKLOAD), parts="highest"),
     _peak("workload.cpu_peak", usage.CPU_PEAK, WORKLOAD),
     _peak("workload.memory_peak", usage.MEMORY_PEAK, WORKLOAD),
     _peak("volume.peak", f"max by ({', '.join(CLAIM)}) (max_over_time({_VOLUME_USED}[1d]))", CLAIM),
@@ -132,7 +132,8 @@ RANGE = (
     _chart("node.disk_size", usage.NODE_DISK_SIZE, _EXPORTER),
     _chart("node.cpu", usage.NODE_CPU, _EXPORTER, present=usage.NODE_CPU_NOW),
     _chart("node.memory", usage.NODE_MEMORY, _EXPORTER),
-    _peak_of_nodes("node.cpu_peak", usage.NODE_CPU_PEAK, "cpu_cores"),
+    # In Prometheus 2.42, the cost of `timestamp()` grows with the square of the range.
+    replace(_peak_of_nodes("node.cpu_peak", usage.NODE_CPU_PEAK, "cpu_cores"), parts="short"),
     _peak_of_nodes("node.memory_peak", usage.NODE_MEMORY_PEAK, "memory_bytes"),
     _peak_of_nodes("node.memory_average", usage.NODE_MEMORY_AVERAGE, "memory_bytes"),
     _chart("volume.week", f"max by ({', '.join(CLAIM)}) ({_VOLUME_USED})", CLAIM, STEP_OF_USE_S, _VOLUME_USED_NOW),
@@ -149,13 +150,10 @@ BLOCKS = (
     _count_blocks("crowdsec.matches", ("cs_lapi_decisions_ok_total",), ("cs_lapi_decisions_ko_total",)),
 )
 
-_CPU_IN_4_HOURS = usage.by_workload(usage.CPU_IN_4_HOURS, window="4h")
 _RESTARTS_IN_4_HOURS = usage.by_workload(f"increase({RESTARTS}[4h])", f"{CONTAINER}, uid", "4h")
 
 USE = (
-    replace(_chart("workload.cpu", _CPU_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), by_day="steps"),
+    _chart("workload.cpu", usage.by_workload(usage.CPU_IN_4_HOURS, window="4h"), WORKLOAD, STEP_OF_USE_S),
     _chart("workload.memory", usage.by_workload(usage.WORKING_SET), WORKLOAD, STEP_OF_USE_S),
-    replace(
-        _chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True, by_day="steps"
-    ),
+    replace(_chart("workload.restarts", _RESTARTS_IN_4_HOURS, WORKLOAD, STEP_OF_USE_S), counts_events=True),
 )

@@ -68,27 +68,23 @@ def _share_of_work(rest_by_cpu: str) -> str:
 _NO_WORK = 'node_cpu_seconds_total{mode=~"idle|iowait|steal"}'
 _FIRST_CPU = 'node_cpu_seconds_total{mode="idle",cpu="0"}'
 _JUST_BOOTED = f"idelta({_FIRST_CPU}[15m]) < 0"
-
-
-def _count_seconds(window: str) -> str:
-    """Return the time from an exporter's last scrape before a window to its latest one, unless the node rebooted."""
-    before = f"{_FIRST_CPU} offset {window}"
-    return f"(timestamp({_FIRST_CPU}) - timestamp({before}) > 0 and {_FIRST_CPU} >= {before})"
-
-
-_WHOLE_WINDOW = f"({_count_seconds('15m')} > 890 / (1 + 1 / count_over_time({_FIRST_CPU}[15m])))"
-"""The seconds of 15 minutes, unless they lack more than one scrape interval."""
+_SCRAPED_SECONDS = f"(timestamp({_FIRST_CPU}) - timestamp({_FIRST_CPU} offset 15m))"
+_WHOLE_WINDOW = (
+    f"({_SCRAPED_SECONDS} > 890 / (1 + 1 / count_over_time({_FIRST_CPU}[15m]))"
+    f" and {_FIRST_CPU} >= {_FIRST_CPU} offset 15m unless resets({_FIRST_CPU}[15m]) > 0)"
+)
+"""The seconds of 15 minutes, unless they lack more than one scrape interval or have a reboot."""
 _REST_RATES = f"({_NO_WORK} - {_NO_WORK} offset 15m) / ignoring (cpu, mode) group_left () {_WHOLE_WINDOW}"
-_CPU_AT_REST = _add_modes(f"{_REST_RATES} unless ignoring (cpu, mode) resets({_FIRST_CPU}[15m]) > 0")
+_CPU_AT_REST = _add_modes(_REST_RATES)
 """With `rate`, the time before a series begins, after it ends or during a reboot would count as work."""
 CLUSTER_CPU = f"1 - avg{of_nodes(_CPU_AT_REST, 'cpu', metric=_FIRST_CPU)}"
 NODE_CPU = _share_of_work(_CPU_AT_REST)
 _RATES_NOW = _average_rate(_NO_WORK, f"{_EXPORTER}, cpu, mode")
 NODE_CPU_NOW = _share_of_work(_add_modes(f"{_RATES_NOW} unless on ({_EXPORTER}) ({_JUST_BOOTED})"))
-_SECONDS = f"max without (cpu, mode) {_count_seconds('1m')}"
+_SECONDS = f"idelta(timestamp({_FIRST_CPU})[119s:1m]) and {_FIRST_CPU} >= {_FIRST_CPU} offset 1m"
 _SECONDS_AT_REST = f"sum without (mode) (avg without (cpu) ({_NO_WORK} - {_NO_WORK} offset 1m))"
-_WORK = f"sum_over_time(({_SECONDS} - {_SECONDS_AT_REST})[899s:1m])"
-_WINDOW = f"clamp_min(sum_over_time(({_SECONDS})[899s:1m]), 900)"
+_WORK = f"sum_over_time((({_SECONDS}) - ignoring (cpu, mode) {_SECONDS_AT_REST})[899s:1m])"
+_WINDOW = f"max without (cpu, mode) ({_SCRAPED_SECONDS} > 900 or 900 + 0 * {_select_last(_FIRST_CPU, '15m')})"
 NODE_CPU_PEAK = _name_exporters(f"max by ({_EXPORTER}) ({_WORK} / {_WINDOW})", _FIRST_CPU, "5m")
 """The work of 15 minutes, added up minute by minute. A minute in which the node was off or not scraped has none."""
 
@@ -178,32 +174,30 @@ def by_workload(promql: str, identity: str = CONTAINER, window: str = "") -> str
 
 def _join_workloads(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
     """Return an aggregate over the pods of each workload. `labels` are kept too, and begin with a comma."""
-    return _join_owners(aggregate, _join_pods(aggregate, by_pod, window, labels), labels)
+    joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) {_select_owners(window)}"
+    by_owner = f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
+    return f"{aggregate} by (namespace, workload, workload_type{labels}) ({_name_workloads(by_owner)})"
 
 
-def _join_pods(aggregate: str, by_pod: str, window: str, labels: str = "") -> str:
-    """Return an aggregate over the pods of each owner, such as a ReplicaSet.
-
-    A store may only get kube-prometheus-stack's rule, which is made from `kube_pod_owner`.
-    """
-    rule = _select_last("namespace_workload_pod:kube_pod_owner:relabel", window and f"{window}:5m")
+def _select_owners(window: str) -> str:
+    """Return each pod's owner. A store may only get kube-prometheus-stack's rule, which is made from that metric."""
+    rule = _select_last("namespace_workload_pod:kube_pod_owner:relabel", window)
     sources = [_select_last("kube_pod_owner", window), f'label_replace({rule}, "owner_name", "$1", "workload", "(.+)")']
-    if window:  # kube-state-metrics may have been down
-        sources.append(_select_last("kube_pod_owner", "24h:4h"))
+    if window in ("1d", "7d"):  # kube-state-metrics may have been down for all of a short part of the week
+        sources.append("kube_pod_owner offset 1d")
     owners = f" or on ({_POD}) ".join(sources)
-    joined = f"{by_pod} * on ({_POD}) group_left ({_OWNER}) topk by ({_POD}) (1, {owners})"
-    return f"{aggregate} by (namespace, {_OWNER}{labels}) ({joined})"
+    return f"topk by ({_POD}) (1, {owners})"
 
 
-def _join_owners(aggregate: str, by_owner: str, labels: str = "") -> str:
-    """Return an aggregate for each workload. A Deployment's ReplicaSets count as one, as do a CronJob's runs."""
+def _name_workloads(by_owner: str) -> str:
+    """Return series with the labels of that rule. A Deployment's ReplicaSets count as one, as do a CronJob's runs."""
     named = f'label_join({by_owner}, "owner", "/", "owner_kind", "owner_name")'
     named = f'label_replace({named}, "workload", "$1", "owner_name", "(.+)")'
     named = f'label_replace({named}, "workload", "$1", "owner", "ReplicaSet/(.+)-[^-]+")'
     named = f'label_replace({named}, "workload", "$1", "workload", "(.+)-[0-9]{{8,}}")'
     for kind, workload_type in _WORKLOAD_TYPES.items():
         named = f'label_replace({named}, "workload_type", "{workload_type}", "owner_kind", "{kind}")'
-    return f"{aggregate} by (namespace, workload, workload_type{labels}) ({named})"
+    return named
 
 
 _KILLED = 'kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
@@ -231,8 +225,7 @@ Prometheus extrapolates beyond the samples. VictoriaMetrics's `increase` begins 
 about the few minutes of a young pod. After a gap in the scrapes, the counter has more than these 15 minutes.
 """
 _CPU_SECONDS = f"sum by ({_POD}, {_SOURCE}) (min without (estimate) ({_ESTIMATES}))"
-_CPU_OF_OWNERS = _join_pods("sum", f"max by ({_POD}) ({_CPU_SECONDS})", "15m")
-CPU_PEAK = _join_owners("max", f"max_over_time(({_CPU_OF_OWNERS})[1d:5m]) / 900")
+CPU_PEAK = f"max_over_time(({by_workload(_CPU_SECONDS, _POD, '15m')})[1d:5m]) / 900"
 """The busiest 15 minutes of each workload."""
 
 RESTARTS = "kube_pod_container_status_restarts_total"

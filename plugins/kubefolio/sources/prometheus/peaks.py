@@ -12,7 +12,7 @@ from kubefolio.facts.cluster import Node
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.sources.prometheus.kept_answers import BLOCK_S, round_down
 from kubefolio.sources.prometheus.store import Store
-from kubefolio.sources.prometheus.week import Part, ask_by_day, join_points
+from kubefolio.sources.prometheus.week import Part, ask_in_parts, join_points
 
 _VALUE = attrgetter("value")
 _EARLIER = {Untrusted("reason"): Untrusted("earlier")}
@@ -20,7 +20,7 @@ _EARLIER = {Untrusted("reason"): Untrusted("earlier")}
 
 def ask_for_highest_day(store: Store, query: Query) -> QueryResult:
     """Return the highest value of each series in the last 7 days, at a time of its day in UTC."""
-    return ask_by_day(store, query, _keep_highest)
+    return ask_in_parts(store, query, _keep_highest)
 
 
 def ask_for_peaks_of_containers(store: Store, query: Query) -> QueryResult:
@@ -30,7 +30,7 @@ def ask_for_peaks_of_containers(store: Store, query: Query) -> QueryResult:
     def join(parts: Sequence[Part]) -> Iterator[Series]:
         return _keep_highest([_mark_as_earlier(part) if part.end <= three_days_ago else part for part in parts])
 
-    return ask_by_day(store, query, join, three_days_ago)
+    return ask_in_parts(store, query, join, three_days_ago)
 
 
 def _mark_as_earlier(part: Part) -> Part:

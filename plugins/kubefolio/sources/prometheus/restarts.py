@@ -7,7 +7,7 @@ from datetime import timedelta
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.sources.prometheus.store import Store
-from kubefolio.sources.prometheus.week import Part, ask_by_day
+from kubefolio.sources.prometheus.week import Part, ask_in_parts
 from kubefolio.sources.prometheus.wire import Labels
 
 _REASON = Untrusted("reason")
@@ -15,7 +15,7 @@ _REASON = Untrusted("reason")
 
 def ask_for_restarts(store: Store, query: Query) -> QueryResult:
     """Return each container's counts with the `reason` "latest", "highest" and "earlier"; none that is 0."""
-    return ask_by_day(store, query, _join, store.second - timedelta(days=7, hours=1))
+    return ask_in_parts(store, query, _join, store.second - timedelta(days=7, hours=1))
 
 
 def _join(parts: Sequence[Part]) -> Iterator[Series]:
@@ -41,9 +41,13 @@ def _read_earlier(before: Part, week: Sequence[Part]) -> dict[Labels, float]:
         return _read_highest([before], "highest")
     starts = _read_highest(week, "started")
     young_pods = {_identify_pod(labels) for labels, at in starts.items() if at > before.end.timestamp()}
-    watched = [part for part in week if part.series]
-    first_counts = _read_highest(watched[:1], "lowest")
-    return {labels: count for labels, count in first_counts.items() if _identify_pod(labels) not in young_pods}
+    first_counts: dict[Labels, float] = {}
+    for part in week:
+        lowest = _read_highest([part], "lowest")
+        for labels in _read_highest([part], "highest"):
+            first_counts.setdefault(labels, lowest.get(labels, 0))
+    old = (labels for labels in first_counts if _identify_pod(labels) not in young_pods)
+    return {labels: first_counts[labels] for labels in old if first_counts[labels]}
 
 
 def _identify_pod(labels: Labels) -> Labels:

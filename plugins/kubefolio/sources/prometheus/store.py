@@ -70,6 +70,8 @@ class Store:
     """Label and value of our cluster's series."""
     ambiguity: Ambiguity | None = None
     kept: KeptAnswers | None = None
+    longest_part_s: int = 0
+    """How much of a week one request may be about; 0 for all of it."""
 
     @property
     def second(self) -> datetime:
