@@ -46,6 +46,7 @@ def rule(host, origin=TO_TRAEFIK, **more):
         ([rule("buy.example.org", originRequest={"httpHostHeader": HOST})], "internet"),
         ([rule("buy.example.org", "http://shop.shop:80")], "internet"),
         ([rule(HOST, "http://proxy.elsewhere")], "unknown"),
+        ([rule(HOST, "https://guard.example.org", originRequest={"httpHostHeader": "guard.example.org"})], "unknown"),
         ([rule("*.${DOMAIN}")], "unknown"),
         ([rule("blog.example.com", "http://localhost:8080")], "unknown"),
     ],

@@ -231,6 +231,8 @@ class RouteJudge:
                 is_comparable = is_placeholder(host) == is_placeholder(rule.host)
                 if not is_comparable and self._wiring.leads_to(rule, attachment.entrance):
                     yield doubt(way, UNCLEAR_HOST)
+                elif rule.host_header and rule.host == host and self._wiring.is_unclear(rule):  # a proxy may pass it on
+                    yield doubt(way, UNCLEAR_TARGET)
 
     def _may_lead_to(self, rule: TunnelRule, entrance: Entrance, host: str) -> bool:
         if host and self._wiring.is_unclear(rule):
