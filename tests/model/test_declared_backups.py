@@ -174,6 +174,10 @@ CASES = {
     "K8up without opt-in": (shop() + ONLY_ANNOTATED + k8up(), 0),
     "source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "orders"})], 1),
     "misspelt source": ([*shop(), thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "order"})], 0),
+    "source that a chart may make": (
+        [*chart("shop"), *shop()[1:], thing(VOLSYNC, "ReplicationSource", "shop/shop", {"sourcePVC": "other"})],
+        0,
+    ),
     "source of Grafana's operator": (
         [
             thing("grafana.integreatly.org/v1beta1", "Grafana", "shop/shop", {"persistentVolumeClaim": {"spec": SIZE}}),

@@ -96,8 +96,11 @@ class _Plan:
                 continue  # it's for another application
             elif backup.is_limited:
                 yield backup, []
-            elif not backup.claims or not claims or declared.is_rendered is not True:
+            elif not backup.claims or not claims:
                 yield backup, list(claims)
+            elif declared.is_rendered is not True:
+                unnamed = [claim for claim in claims if claim.named_by == "chart"]
+                yield backup, unnamed if len(unnamed) <= len(backup.claims) else []
 
     def _list_naming(
         self, declared: DeclaredApplication, claims: Sequence[VolumeClaim]
