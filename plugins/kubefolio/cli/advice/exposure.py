@@ -192,6 +192,7 @@ def _list_questions(facts: FactSet) -> Iterator[_Question]:
     for gateway, ways in sorted(by_gateway.items()):
         names = sorted(set[str]().union(*ways.values()))
         hosts = _list_choices(ways) if survey_of(facts).tunnels.hidden else {}  # only a tunnel opens single hosts
+        hosts.pop(gateway, None)  # it stands for a route without a known host, but would open all others too
         subject = f"{shorten(names, 3)} through {gateway}"
         yield _Question(subject, [gateway], hosts if len(hosts) <= _MAX_CHOICES else {})
     if not (by_gateway or others):  # a tunnel can only lead straight to Services
