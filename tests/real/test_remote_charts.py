@@ -322,6 +322,13 @@ def test_silent_servers_share_one_limit_and_the_next_run_pulls_what_was_left(ser
     assert ["try again in 5 minutes" in warning for warning in warnings] == [True] * 7
 
 
+def test_invalid_inline_values_are_not_taken_for_the_charts_defaults(servers, tmp_path):
+    source = f'repoURL: "{servers.http}", chart: web, targetRevision: 7.1.0, helm: {{values: "pin: [3"}}'
+    declared, _ = read_applications(tmp_path, {"apps/web.yaml": application("web", source)}, pull_charts=True)
+    assert "its helm.values isn't valid YAML" in repr(declared["web"])
+    assert not declared["web"].is_rendered
+
+
 def test_helm_has_neither_the_users_cluster_nor_their_plugins(tmp_path, monkeypatch):
     plugin = {"plugins/mine/plugin.yaml": "name: mine\nversion: 1.0.0\ncommand: 'true'"}
     kubeconfig = {"config": "current-context: a\ncontexts: [{name: a, context: {namespace: mine}}]"}

@@ -228,7 +228,12 @@ class ArgoCD:
                     values.add_unread()
                 shown = repository_path(name) if "://" in name else name.split("?")[0]
                 build.unknown.append(f"a values file isn't in the repository: {shown[:200]}")
-        values.add(mapping(helm.get("valuesObject")) or parse_values(string(helm.get("values"))))
+        inline = string(helm.get("values"))
+        try:
+            values.add(mapping(helm.get("valuesObject")) or mapping(documents.parse(inline) if inline else {}))
+        except documents.YamlError:
+            values.add_unread()
+            build.unknown.append("its helm.values isn't valid YAML")
         _set_parameters(values, mappings(helm.get("parameters")))
         for parameter in mappings(helm.get("fileParameters")):
             content = documents.NOT_KEPT
