@@ -45,6 +45,8 @@ def measure_usage(report: Report, commit: str, applications: int, folder: Path, 
     what = f"Query {applications} applications"
     average = f"for a round, averaged over {later_rounds * ROUND_S / 3600:g} hours"
     against = f"against our commit `{commit}`"
+    report.add_cost(f"{what}: samples with an empty cache", Figure((our_first.samples,)), "")
+    report.add_cost(f"{what}: Prometheus' CPU with an empty cache", _average_cpu_s([our_first]), "s")
     report.add_cost(f"{what}: samples {average}", Figure((_average_samples(ours),)), "")
     report.add_cost(f"{what}: Prometheus' CPU {average}", _average_cpu_s(ours), "s")
     report.hold(
