@@ -57,6 +57,14 @@ def test_values_in_a_secret_may_change_the_tag(world: World) -> None:
     assert "1.0.0" not in str((gitea.images, gitea.main_images, gitea.main_tag))
 
 
+def test_invalid_values_count_as_unread(world: World) -> None:
+    root = application("gitea", in_folder("gitea"), namespace="git")
+    facts = world({"root.yaml": root, "gitea/chart.yaml": GITEA + CONFIG.replace("2.0.0}", "2.0.0")})
+    (gitea,) = (item for item in facts.declared if item.listed)
+    assert "its valuesContent isn't valid YAML" in gitea.unknown
+    assert "1.0.0" not in str(gitea.images)
+
+
 def test_a_chart_in_an_archive_stays_unread(world: World) -> None:
     facts = world({"gitea/chart.yaml": GITEA.replace("chart: gitea", "chart: https://example.org/gitea.tgz")})
     assert [part.tool for part in facts.repository.unread] == ["K3s HelmChart"]

@@ -40,7 +40,7 @@ CONFIG_MAP = f"""\
 apiVersion: v1
 kind: ConfigMap
 metadata: {{name: more, namespace: web}}
-data: {{tag: 4.0.0, values.yaml: "image: {{tag: 3.0.0}} # {"long" * 2000}"}}
+data: {{tag: 4.0.0, invalid: "[", values.yaml: "image: {{tag: 3.0.0}} # {"long" * 2000}"}}
 """
 
 
@@ -131,6 +131,7 @@ PATCH = "{target: {kind: Deployment}, patch: '[{op: add, path: /spec/template/sp
     ("spec", "version"),
     [
         ("  valuesFrom: [{kind: ConfigMap, name: more}]", "3.0.0"),
+        ("  valuesFrom: [{kind: ConfigMap, name: more}, {kind: ConfigMap, name: more, valuesKey: invalid}]", ""),
         ("  valuesFrom: [{kind: ConfigMap, name: more}, {kind: Secret, name: unread}]", ""),
         (INLINE + "  valuesFrom: [{kind: ConfigMap, name: more}, {kind: Secret, name: unread}]", "2.0.0"),
         (INLINE + "  valuesFrom: [{kind: ConfigMap, name: more, valuesKey: tag, targetPath: image.tag}]", "4.0.0"),

@@ -228,12 +228,10 @@ class ArgoCD:
                     values.add_unread()
                 shown = repository_path(name) if "://" in name else name.split("?")[0]
                 build.unknown.append(f"a values file isn't in the repository: {shown[:200]}")
-        inline = string(helm.get("values"))
-        try:
-            values.add(mapping(helm.get("valuesObject")) or mapping(documents.parse(inline) if inline else {}))
-        except documents.YamlError:
-            values.add_unread()
-            build.unknown.append("its helm.values isn't valid YAML")
+        if inline := mapping(helm.get("valuesObject")):
+            values.add(inline)
+        else:
+            values.add_yaml(string(helm.get("values")), "helm.values", build.unknown)
         _set_parameters(values, mappings(helm.get("parameters")))
         for parameter in mappings(helm.get("fileParameters")):
             content = documents.NOT_KEPT
@@ -345,10 +343,10 @@ def _set_parameters(values: Values, parameters: list[Body]) -> None:
 
 
 def parse_values(inline: str) -> Body:
-    try:
-        return mapping(documents.parse(inline)) if inline else {}
-    except documents.YamlError:
-        return {}
+    """Return the values in YAML text; none if it's invalid. It's only there for older callers."""
+    values = Values()
+    values.add_yaml(inline, "values", [])
+    return values.known
 
 
 def set_values(parameters: list[Body]) -> Body:

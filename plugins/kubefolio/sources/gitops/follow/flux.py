@@ -22,7 +22,6 @@ from kubefolio.sources.gitops.files.documents import Plain, is_object
 from kubefolio.sources.gitops.files.folders import is_retired_path
 from kubefolio.sources.gitops.files.remote_charts import Archive
 from kubefolio.sources.gitops.files.repository import FLUX_KUSTOMIZE, NO_INPUTS, NO_PATH, YAML, Build, Obj, Repo, chart
-from kubefolio.sources.gitops.follow.argocd import parse_values
 from kubefolio.sources.gitops.follow.flux_artifacts import artifact_folder
 from kubefolio.sources.gitops.follow.flux_variables import substituted
 from kubefolio.sources.gitops.render.gotemplate import TemplateLimitError, render
@@ -232,14 +231,14 @@ class Flux:
             content = self._read_reference(reference, obj.namespace, build)
             if content is None:
                 continue
+            name = f"{string(reference.get('kind'))} {string(reference.get('name'))}"[:200]
             if target := string(reference.get("targetPath")):
                 by_path[target] = content
             elif content == documents.NOT_KEPT:
                 values.add_unread()
-                name = f"{string(reference.get('kind'))} {string(reference.get('name'))}"
-                build.unknown.append(f"some of its values weren't read: {name[:200]}")
+                build.unknown.append(f"some of its values weren't read: {name}")
             else:
-                values.add(parse_values(content))
+                values.add_yaml(content, name, build.unknown)
         values.add(mapping(obj.spec.get("values")))
         for target, content in by_path.items():
             unquoted = content.strip("'\"")

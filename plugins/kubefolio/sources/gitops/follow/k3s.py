@@ -6,7 +6,6 @@ from functools import partial
 from kubefolio.facts.values import mapping, string
 from kubefolio.sources.gitops.files.remote_charts import Archive
 from kubefolio.sources.gitops.files.repository import Build, Obj, chart
-from kubefolio.sources.gitops.follow.argocd import parse_values
 from kubefolio.sources.gitops.render.helm import Helm, Release
 from kubefolio.sources.gitops.render.values import Values, parse_parameter
 
@@ -35,7 +34,7 @@ def _install(obj: Obj, config: Obj | None, helm: Helm) -> Build:
     archive = Archive(chart(name, obj.spec.get("version"), repository))
     release = Release(obj.name, string(obj.spec.get("targetNamespace")) or obj.namespace)
     build = Build(places=[release.namespace])
-    build.add(helm.install_remote(archive, _read_values(obj, config), release, obj.place))
+    build.add(helm.install_remote(archive, _read_values(obj, config, build), release, obj.place))
     return build
 
 
@@ -47,11 +46,11 @@ def _is_readable(obj: Obj) -> bool:
     return name.startswith("oci://") or bool(name and obj.spec.get("repo") and "/" not in name)
 
 
-def _read_values(release: Obj, config: Obj | None) -> Values:
+def _read_values(release: Obj, config: Obj | None, build: Build) -> Values:
     """Merge a k3s HelmChart's values, then its HelmChartConfig's values, then the HelmChart's `set`."""
     values = Values()
     for obj in filter(None, (release, config)):
-        values.add(parse_values(string(obj.spec.get("valuesContent"))))
+        values.add_yaml(string(obj.spec.get("valuesContent")), "valuesContent", build.unknown)
         values.add(mapping(obj.spec.get("values")))
         if obj.spec.get("valuesSecrets"):
             values.add_unread()

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from kubefolio.core.go_yaml import resolve
 from kubefolio.facts.values import Body, mapping, sequence
 from kubefolio.sources.gitops.files.budget import spend
-from kubefolio.sources.gitops.files.documents import Plain
+from kubefolio.sources.gitops.files.documents import Plain, YamlError, parse
 from kubefolio.sources.gitops.render.template_functions import merged
 
 PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
@@ -36,6 +36,14 @@ class Values:
         self.known = merged(self.known, layer)
         if self.certain is not None:
             self.certain = merged(self.certain, layer)
+
+    def add_yaml(self, content: str, name: str, unknown: list[str]) -> None:
+        """Merge a layer of values that is text. If it's invalid, it counts as unread, and `unknown` gets the reason."""
+        try:
+            self.add(mapping(parse(content)) if content else {})
+        except YamlError:
+            self.add_unread()
+            unknown.append(f"its {name} isn't valid YAML")
 
     def add_unread(self) -> None:
         """Record a layer of values that can't be read, and that may override all earlier layers."""
