@@ -74,9 +74,10 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     route = manifest("gateway.networking.k8s.io/v1", "HTTPRoute", "kibana", spec=spec)
     files = {"kibana/route.yaml": route, "search/all.yaml": server("search"), "wiki/all.yaml": server("wiki")}
     files["wiki/route.yaml"] = route.replace("kibana", "beside-a-workload")
+    files["proxied/all.yaml"] = server("proxied") + route.replace("kibana", "proxied")
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
-    assert shown == {"With a route or open port": ["kibana", "search"], "No route found": ["wiki"]}
+    assert shown == {"With a route or open port": ["kibana", "proxied", "search"], "No route found": ["wiki"]}
     assert "No exposure found" not in draw_map(World(read_folders(tmp_path, files), SITE), "index.md")
 
 
@@ -212,3 +213,10 @@ def test_a_program_in_a_custom_resource_is_not_taken_for_its_cache(tmp_path):
     (jobs,) = applications(read_folders(tmp_path, {"renovate-jobs/all.yaml": program + cache}))
     assert jobs.version == ""
     assert "Dragonfly" not in str(jobs.software)
+
+
+def test_an_application_with_invalid_values_is_not_taken_for_its_database(tmp_path):
+    source = 'repoURL: "https://example.org", chart: app-template, targetRevision: 5.0.1, helm: {values: "tag: [1"}'
+    database = manifest("postgresql.cnpg.io/v1", "Cluster", "zorblax-db", spec={"instances": 1})
+    files = {"zorblax/chart.yaml": application("zorblax-app", source), "zorblax/database.yaml": database}
+    assert [each.software for each in applications(read_folders(tmp_path, files))] == [None]

@@ -67,12 +67,17 @@ def place_applications(applications: Sequence[Application], *, has_cluster: bool
 
 
 def has_route_or_address(application: Application) -> bool:
-    """Return whether an application has an address, or runs nothing and declares the route to another one."""
+    """Return whether an application has an address, or declares the route to another one, such as its proxy.
+
+    If it runs something itself, only a route with its own name counts.
+    """
     if application.has_address:
         return True
-    if not application.declared or application.images or application.charts:
+    if not application.declared:
         return False
-    ways = chain.from_iterable(route.ways for route in application.declared.application.routes)
+    declared = application.declared.application
+    runs_nothing = not (application.images or application.charts)
+    ways = chain.from_iterable(route.ways for route in declared.routes if runs_nothing or route.name == declared.name)
     return any(way.through and way.zone != "inside" for way in ways)
 
 
