@@ -65,21 +65,38 @@ def gateway(address):
     return thing("gateway.networking.k8s.io/v1", "Gateway", "web/main", spec)
 
 
-def test_an_application_of_several_clusters_is_as_open_as_in_any(tmp_path):
+def routed_notes():
     rules = [{"backendRefs": [{"name": "notes", "port": 80}]}]
     spec = {"parentRefs": [{"name": "main"}], "hostnames": ["a.example.org"], "rules": rules}
-    notes = [*NOTES, thing("gateway.networking.k8s.io/v1", "HTTPRoute", "web/notes", spec)]
+    return [*NOTES, thing("gateway.networking.k8s.io/v1", "HTTPRoute", "web/notes", spec)]
+
+
+def tunnel_to(target):
+    rules = [{"hostname": "a.example.org", "service": target}]
+    settings = thing("v1", "ConfigMap", "web/cloudflared", {}) | {"data": {"a.yml": yaml.dump({"ingress": rules})}}
+    return [*program("web/cloudflared", "cloudflare/cloudflared:1"), settings]
+
+
+@pytest.mark.parametrize(
+    ("target", "zone"), [("https://a.example.org", "unknown"), ("http://notes.web.svc", "network")]
+)
+def test_a_tunnel_of_another_cluster_may_reach_an_address_but_no_service(tmp_path, target, zone):
+    clusters = {
+        "east": {"edge": [gateway("10.0.0.2")], "tunnel": tunnel_to(target)},
+        "west": {"edge": [gateway("10.0.0.1")], "notes": routed_notes()},
+    }
+    assert [each.zone for each in applications(read_clusters(tmp_path, clusters)) if each.name == "notes"] == [zone]
+
+
+def test_an_application_of_several_clusters_is_as_open_as_in_any(tmp_path):
     clusters = {"east": {"edge": [gateway("10.0.0.1")]}, "west": {"edge": [gateway("203.0.114.1")]}}
-    facts = read_clusters(tmp_path, clusters, notes=notes)
+    facts = read_clusters(tmp_path, clusters, notes=routed_notes())
     assert [each.zone for each in applications(facts) if each.name == "notes"] == ["internet"]
 
 
 @pytest.mark.parametrize("cluster", ["east", "west"])
 def test_a_tunnel_in_any_of_its_clusters_reaches_an_application(tmp_path, cluster):
-    rules = [{"hostname": "a.example.org", "service": "http://notes.web.svc:80"}]
-    settings = thing("v1", "ConfigMap", "web/cloudflared", {}) | {"data": {"a.yml": yaml.dump({"ingress": rules})}}
-    tunnel = [*program("web/cloudflared", "cloudflare/cloudflared:1"), settings]
     clusters = {name: {"blog": program("web/blog", "blog:1")} for name in ("east", "west")}
-    clusters[cluster]["tunnel"] = tunnel
+    clusters[cluster]["tunnel"] = tunnel_to("http://notes.web.svc:80")
     facts = read_clusters(tmp_path, clusters, notes=NOTES)
     assert [each.name for each in applications(facts) if each.zone == "internet"] == ["notes"]

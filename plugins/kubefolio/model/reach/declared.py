@@ -95,7 +95,7 @@ def locate_applications(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppl
     for cluster, deployed in members.items():
         own = replace(facts, declared_applications=Reading(tuple(deployed), facts.declared_applications.origin))
         with collect_origins():  # each way has its own reason
-            own_survey = Survey(as_cluster(own), survey.statements)
+            own_survey = Survey(as_cluster(own), survey.statements, survey.tunnels.readable)
         located[cluster] = _locate_in_cluster(own, own_survey)
     for application in seen(facts.declared_applications):
         copies = [next(located[cluster]) for cluster in application.clusters]

@@ -30,7 +30,7 @@ from kubefolio.model.reach.wiring import Wiring, place_of
 UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't recognised", "undecidable")
 UNCLEAR_HOST = Missing("its host can't be compared with the tunnel's rules", "undecidable")
 MAY_BE_FORWARDED = Missing("its address is private, but its name suggests that a router forwards a port", "undecidable")
-UNEXPLAINED_TARGET = Missing("nothing in the cluster shows where its DNS target leads", "undecidable")
+UNEXPLAINED_TARGET = Missing("nothing that was read shows where its DNS target leads", "undecidable")
 _MAY_MATCH = Missing("its route names no exact host, and may match one that the internet reaches", "undecidable")
 _MAY_SHARE = Missing("its controller may also serve it at an entrance that is more open", "undecidable")
 _MAY_BE_OPEN = ("internet", "unknown")
@@ -217,6 +217,8 @@ class RouteJudge:
         lacks_rules = tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)
         if has_record and lacks_rules:
             yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
+        if host and host in self._wiring.forwarded_elsewhere:
+            yield Way("unknown", reason=UNCLEAR_TARGET)
         services = attachment.entrance.services if attachment.entrance.is_exact else ()
         for tunnel, rules in self._wiring.forwarded:
             way = Way("internet", hops=(tunnel.hop, *(hop("Service", service) for service in services)))

@@ -25,7 +25,7 @@ from kubefolio.model.reach.ports import (
 from kubefolio.model.reach.routes import RouteJudge
 from kubefolio.model.reach.sharing import name_entrance
 from kubefolio.model.reach.statements import Statements, list_names, name_entry
-from kubefolio.model.reach.tunnels import find_port
+from kubefolio.model.reach.tunnels import Tunnel, find_port
 from kubefolio.model.reach.wiring import Wiring, place_of
 
 UNREAD_ACTION = Missing("a load balancer's action, which isn't read, may lead to it", "undecidable")
@@ -36,11 +36,13 @@ _FOLLOWED_KINDS = frozenset(kind.name for kind in KINDS if kind.fact is Route)
 class Survey:
     """All network paths into a cluster, from the evidence of every integration."""
 
-    def __init__(self, facts: FactSet, statements: Statements | None = None) -> None:
+    def __init__(
+        self, facts: FactSet, statements: Statements | None = None, all_tunnels: tuple[Tunnel, ...] = ()
+    ) -> None:
         self.statements = statements or Statements(facts.exposure)
         self._facts = facts
         self._ports = Ports(facts)
-        self._wiring = Wiring(facts)
+        self._wiring = Wiring(facts, all_tunnels)
         self._judge = RouteJudge(facts, self._wiring, self._ports, self.statements)
         self.tunnels = self._wiring.tunnels
         self.open_names = self._judge.open_names

@@ -10,7 +10,7 @@ from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.backends import index_services
 from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance
-from kubefolio.model.reach.tunnels import list_tunnels
+from kubefolio.model.reach.tunnels import Tunnel, list_tunnels
 
 
 def place_of(service: Service) -> Backend:
@@ -21,7 +21,7 @@ def place_of(service: Service) -> Backend:
 class Wiring:
     """How a cluster's tunnels, gateways, routes and Services are connected, before exposure is judged."""
 
-    def __init__(self, facts: FactSet) -> None:
+    def __init__(self, facts: FactSet, all_tunnels: tuple[Tunnel, ...] = ()) -> None:
         self.entrances: list[Entrance] = []
         self.attachments: list[Attachment] = []
         self.detachments: list[Detachment] = []
@@ -35,6 +35,9 @@ class Wiring:
                 self.leading_to[backend].append(attachment)
         self.tunnels = list_tunnels(facts)
         self.forwarded = [(tunnel, list(tunnel.forward(""))) for tunnel in self.tunnels.readable]
+        others = (rule for tunnel in all_tunnels if tunnel not in self.tunnels.readable for rule in tunnel.forward(""))
+        self.forwarded_elsewhere = {rule.host_header or rule.host for rule in others if rule.address}
+        """The hosts that tunnels of the repository's other clusters send to an address, which may be this cluster's."""
         self.to_entrances: set[TunnelRule] = set()
         for _, rules in self.forwarded:
             self.to_entrances.update(filter(self._ends_at_entrance, rules))
