@@ -326,6 +326,7 @@ def test_invalid_inline_values_are_not_taken_for_the_charts_defaults(servers, tm
     source = f'repoURL: "{servers.http}", chart: web, targetRevision: 7.1.0, helm: {{values: "pin: [3"}}'
     declared, _ = read_applications(tmp_path, {"apps/web.yaml": application("web", source)}, pull_charts=True)
     assert "its helm.values isn't valid YAML" in repr(declared["web"])
+    assert not declared["web"].images
     assert not declared["web"].is_rendered
 
 

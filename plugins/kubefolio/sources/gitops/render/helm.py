@@ -179,7 +179,7 @@ class Helm:
     def install_remote(self, archive: Archive, values: Values, release: Release, place: tuple[str, int]) -> Build:
         """Return a remote chart's manifests if Helm has rendered them, else a build with just chart and values."""
         build = Build(charts=[archive.chart])
-        manifests = self._find_rendered({"": archive}, {}, values.known, release, build)
+        manifests = self._find_rendered({"": archive}, {}, values.known, release, build) if values.are_valid else None
         name = posixpath.basename(archive.chart.name)
         self._add_unrendered(build, name, values.known, version=archive.chart.version)
         _set_release(build, release, place[0])

@@ -22,6 +22,8 @@ class Values:
     known: Body = field(default_factory=dict)
     certain: Body | None = None
     """The values set after the last unreadable values file, which that file can't override; None if all were read."""
+    are_valid: bool = True
+    """Whether each layer is valid YAML. Otherwise Helm would render nothing."""
 
     @classmethod
     def of(cls, layers: Iterable[Body]) -> "Values":
@@ -42,6 +44,7 @@ class Values:
         try:
             self.add(mapping(parse(content)) if content else {})
         except YamlError:
+            self.are_valid = False
             self.add_unread()
             unknown.append(f"its {name} isn't valid YAML")
 
