@@ -117,7 +117,8 @@ def test_a_node_whose_series_ended_is_in_no_total_and_keeps_its_history():
     assert read_texts(page, TOTALS) == ["2 CPU of 5 CPU", "4 GiB of 10 GiB", "40% of capacity"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 3
     assert read_rows(page, NODES, *USED, "All disks") == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
-    assert read_texts(page, ".kf-use tr:-soup-contains(elm) .kf-chart p") == ["All points at 40%"] * 3
+    words = "All points at 40% Last point on 20 Nov, 11:00 UTC"
+    assert read_texts(page, ".kf-use tr:-soup-contains(elm) .kf-chart p") == [words] * 3
     assert "What requests the most" in page
 
 
