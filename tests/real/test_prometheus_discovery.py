@@ -72,7 +72,7 @@ def test_init_takes_the_store_that_answers_and_doctor_names_its_failed_query(clu
     assert read_options(Path("mkdocs.yml"))["sources"]["prometheus"] == "http://prometheus-server.default.svc:80"
     doctor = CliRunner().invoke(main, ["doctor"])
     said = " ".join(doctor.output.split())
-    assert "✗ Prometheus api.uptime, container.peaks, databases." in said
+    assert "✗ Prometheus api.uptime, container.restarts, databases." in said
     assert "Prometheus answered HTTP 422" in said
     assert "too many samples" in said
     assert "✓ Prometheus" not in said
