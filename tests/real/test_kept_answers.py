@@ -18,8 +18,8 @@ from kubefolio.sources.prometheus.store import Store
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, running_front, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
-from tests.real.test_charts import use
-from tests.real.test_peaks_and_restarts import ALWAYS, list_series
+from tests.real.test_charts import own, use
+from tests.real.test_peaks_and_restarts import ALWAYS, list_series, restart
 
 OF_A_WEEK = tuple(query for query in CATALOGUE.queries if query.present or query.parts or query.peaks_by)
 PEAK = (CATALOGUE.by_id["workload.memory_peak"],)
@@ -30,6 +30,7 @@ SCRAPED = {5 * DAY + 7: 1, 3 * DAY + 11: None, 2 * DAY: 1}
 def urls(tmp_path_factory):
     """Yield the URLs of a Prometheus, and of a VictoriaMetrics that has the same and one more application."""
     samples = "".join(list_series()) + series("up", SCRAPED, job="kubelet")
+    samples += own("young", "0", {15 * HOUR: 1}) + restart("young", {15 * HOUR: 3})
     more = use("late", {3 * DAY: 500, 2 * DAY: None})
     with (
         skip_or_fail_without_server(),
@@ -66,6 +67,13 @@ def test_the_shorter_parts_of_a_large_cluster_give_the_same_result(urls, hours):
     for name, ask in {"container.restarts": ask_for_restarts, "workload.restarts": ask_until_now}.items():
         whole, joined = (ask(store, CATALOGUE.by_id[name]).known for store in stores)
         assert whole == joined != ()
+
+
+def test_a_young_pod_has_its_latest_restarts_before_the_first_scrape_of_a_day(urls):
+    connection = prometheus.connect(prometheus.PrometheusSettings(url=urls[0]))
+    store = Store(connection, NOW.replace(hour=0, second=5), longest_part_s=86400)
+    counters = [dict(line.labels) for line in ask_for_restarts(store, CATALOGUE.by_id["container.restarts"]).known]
+    assert {labels["reason"] for labels in counters if labels.get("namespace") == "young"} == {"highest", "latest"}
 
 
 def test_the_next_round_only_asks_about_both_ends_of_the_week(front, tmp_path):

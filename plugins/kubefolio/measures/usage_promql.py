@@ -219,7 +219,7 @@ _ESTIMATES = _label_each(
     increase=f"increase({_CPU_TIME}[15m])",
     rate=f"900 * rate({_CPU_TIME}[15m]) or 0 * {_LAST_CPU_TIME}",
 )
-"""Of a container's CPU seconds in 15 minutes. Each can be too high, so the lowest counts.
+"""Three estimates of a container's CPU seconds in 15 minutes. Each can be too high, so the lowest counts.
 
 Prometheus extrapolates beyond the samples. VictoriaMetrics's `increase` begins before the window, and its `rate` is
 about the few minutes of a young pod. After a gap in the scrapes, the counter has more than these 15 minutes.
