@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from kubefolio.core.errors import SourceError
-from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.signing import sign
@@ -85,12 +85,13 @@ def test_a_browser_detects_numbers_changed_after_signing(
         assert blocked == []
 
 
-def test_a_signature_that_would_publish_a_private_address_is_refused(proxy: FaultyProxy) -> None:
-    parts = ({"alg": "RS256", "kid": "one"}, {"iss": "https://cluster.home.example:6443"})
+@pytest.mark.parametrize(("host", "others"), [("cluster.home.example", "ask"), ("api.tail0000.ts.net", "publish")])
+def test_a_signature_that_would_publish_a_private_address_is_refused(proxy: FaultyProxy, host, others) -> None:
+    parts = ({"alg": "RS256", "kid": "one"}, {"iss": f"https://{host}:6443"})
     token = ".".join(urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=") for part in parts)
     proxy.faults.set("/default/token$", reply(Answer(201, json.dumps({"status": {"token": f"{token}.c2ln"}}).encode())))
     settings = KubernetesSettings(kubeconfig=str(proxy.kubeconfig), signed_by="default/default")
-    with pytest.raises(SourceError, match=r"private host cluster\.home\.example"):
-        sign(settings, b"{}", Publisher(Decisions()))
+    with pytest.raises(SourceError, match=re.escape(f"private host {host}")):
+        sign(settings, b"{}", Publisher(Decisions(domains=Choice(others=others))))
     with pytest.raises(SourceError, match="default/nobody can't create a token"):
         sign(KubernetesSettings(kubeconfig=str(proxy.kubeconfig), signed_by="default/nobody"), b"{}", Publisher())

@@ -35,7 +35,7 @@ def sign(settings: KubernetesSettings, content: bytes, publisher: Publisher) -> 
         raise SourceError(said, "") from error
     head, claims = (json.loads(urlsafe_b64decode(f"{part}==")) for part in token.split(".")[:2])
     host = urlsplit(claims["iss"]).hostname or claims["iss"]
-    if not (host in EVERYWHERE or publisher.is_public(host)):
+    if not (host in EVERYWHERE or publisher.shows_host(host)):
         raise SourceError(
             f"signed_by: the signature has the private host {host}. Publish its domain, or don't sign", ""
         )
