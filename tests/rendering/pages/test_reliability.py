@@ -94,6 +94,17 @@ def test_the_first_row_and_the_calendar_count_the_same_days(hours) -> None:
     assert shown.days_title == "Public services: 16 days without an outage"
 
 
+@pytest.mark.parametrize(
+    ("api_days", "heading"),
+    [(16, "Public services and 1 more: 16 days without an outage"), (2, "17 calendar days: 14 partly unknown")],
+)
+def test_the_calendars_heading_is_true_of_every_objective(api_days, heading) -> None:
+    facts = observed((16 * DAY, 0, 1))
+    (of_api,) = observed((api_days * DAY, 0, 1)).queries.known
+    results = (*facts.queries.known, msgspec.structs.replace(of_api, id=API.uptime.id, promql=API.promql))
+    assert view(msgspec.structs.replace(facts, queries=Reading(results, facts.queries.origin))).days_title == heading
+
+
 def test_half_an_hour_is_not_a_day_without_an_outage() -> None:
     assert view(observed((30, 0, 1))).days_title == "Public services: 30\u00a0min without an outage"
 

@@ -15,7 +15,7 @@ from kubefolio.measures.availability.summaries import RecordedQueries
 from kubefolio.rendering.components.links import MEASURES, METRICS, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.measures.view import read_promql
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import Note, name_first
 from kubefolio.rendering.pages.reliability.budgets import Budget, Windows, list_budgets, summarise_budgets
 from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.days import Months, draw_months, summarise_days
@@ -83,7 +83,7 @@ def _build_view(world: World) -> ReliabilityView:
     days = {objective: world.days_of(objective) for objective in objectives}
     outages = {objective: _list_outages(world, objective, days[objective]) for objective in objectives}
     all_days = list(chain.from_iterable(days.values()))
-    watched = ", ".join(tr_known(objective.title) for objective in objectives if days[objective])
+    watched = [tr_known(objective.title) for objective in objectives if days[objective]]
     incidents = list_incident_rows(world, outages)
     queries = world.facts.queries.value
     unread = queries if isinstance(queries, Missing) else None
@@ -93,7 +93,7 @@ def _build_view(world: World) -> ReliabilityView:
         observed_at=world.facts.queries.origin.observed_at or world.observed_at,
         unread=unread,
         budgets=() if unread else tuple(list_budgets(windows, outages, availabilities, world.site.untargeted)),
-        days_title=summarise_days(all_days, watched),
+        days_title=summarise_days(all_days, name_first(watched, 1)),
         months=[draw_months(objective, days[objective], outages[objective]) for objective in days if days[objective]],
         incidents=incidents[:MAX_INCIDENTS],
         more=len(incidents[MAX_INCIDENTS:]),
