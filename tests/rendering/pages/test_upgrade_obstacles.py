@@ -2,6 +2,9 @@
 
 from msgspec.structs import replace
 
+from kubefolio.core.language import Message, use_language
+from kubefolio.facts.base import Missing
+from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.architecture.nodes import explain_budgets, list_pools
 from kubefolio.rendering.pages.base import World
@@ -57,3 +60,10 @@ def test_budgets_that_were_not_read_or_recorded_are_not_taken_for_harmless():
         obstacles, notes = read_table(facts)
         assert "attic" not in obstacles
         assert "Disruption budgets may be missing here" in notes
+
+
+def test_the_reason_for_missing_budgets_is_translated():
+    reason = Missing(Message(NOT_IN_DUMP, kind="poddisruptionbudgets"), "not-dumped")
+    with use_language("es"):
+        _, notes = read_table(replace(FACTS, disruption_budgets=replace(FACTS.disruption_budgets, value=reason)))
+    assert "el volcado no tiene poddisruptionbudgets" in notes

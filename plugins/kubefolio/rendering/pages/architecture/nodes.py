@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
+from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -139,7 +139,7 @@ def explain_budgets(world: World) -> Iterator[str]:
             "Longhorn and CloudNativePG lift some of theirs by themselves."
         )
     if gap := find_eviction_gap(world.facts):
-        yield tr("Disruption budgets may be missing here: {reason}.", reason=gap.missing)
+        yield tr("Disruption budgets may be missing here: {reason}.", reason=tr_known(gap.missing))
 
 
 def _index_pods(world: World) -> Mapping[str, list[Pod]] | None:
