@@ -110,7 +110,7 @@ STATEMENTS: tuple[Statement, ...] = (
     Statement(
         "replicas",
         "Storage",
-        mark("Volumes survive the loss of a disk"),
+        mark("Volumes are fully replicated"),
         mark("Longhorn has all replicas of the volume on at least two nodes, or Ceph has all those of its pool."),
         (
             '"Works partly". The site shows how many volumes have all their replicas. For storage other than '
