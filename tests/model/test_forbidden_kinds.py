@@ -112,6 +112,7 @@ def draw_application(chance):
 
 @pytest.mark.parametrize("rounds", [1, pytest.param(40, marks=pytest.mark.nightly)])
 @pytest.mark.slow
+@pytest.mark.timeout(900)
 def test_in_random_clusters(rounds, chance):
     changes = []
     for backups, _ in list(CASES.values()) * rounds:
