@@ -16,6 +16,7 @@ from tests.privacy import public
 from tests.rendering.pages.rendered import read_texts
 from tests.rendering.pages.test_lists import read_rows
 from tests.rendering.pages.test_troubles import SHOP, ago, record_of, show
+from tests.scenarios import without
 
 
 def read_page(objects, address):
@@ -85,3 +86,16 @@ def test_an_empty_reliability_page_tells_the_owner_what_to_do():
     empty = tuple(msgspec.structs.replace(result, series=(), uptime=None) for result in queries.known)
     facts = msgspec.structs.replace(read_objects(SHOP), queries=Reading(empty, queries.origin))
     assert "run kubefolio doctor" in show(facts)["reliability"]
+
+
+def test_without_the_api_servers_version_both_pages_give_that_of_the_nodes():
+    facts = without(read_example(), "version", cause="not-dumped")
+    (version,) = {node.kubelet_version for node in facts.nodes.known}
+    pages = show(facts)
+    for address in ("architecture", "delivery"):
+        assert f"Kubernetes {version}" in " ".join(read_texts(pages[address], "section"))
+
+
+def test_without_prometheus_no_link_promises_traffic():
+    facts = without(read_objects(NODES), "queries", cause="not-configured")
+    assert "traffic are on the Metrics page" not in show(facts)["reliability"]

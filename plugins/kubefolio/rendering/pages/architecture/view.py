@@ -20,7 +20,7 @@ from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.architecture.addresses import AddressRow, list_address_rows
 from kubefolio.rendering.pages.architecture.nodes import Pool, describe_control_plane, explain_budgets, list_pools
 from kubefolio.rendering.pages.architecture.storage import StorageSection, build_storage_section
-from kubefolio.rendering.pages.base import Page, SearchEntry, World
+from kubefolio.rendering.pages.base import Page, SearchEntry, World, find_kubernetes_version
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.parts import Detail
 
@@ -116,7 +116,7 @@ def _draw_stack(world: World, layers: list[Layer]) -> tuple[str, list[Layer]]:
 def _list_layers(world: World) -> list[Layer]:
     """Return the layers below the applications that people use."""
     layers = defaultdict(list)
-    version = world.measured["cluster.version"]
+    version = find_kubernetes_version(world)
     if not isinstance(version.value, Missing) and not platform(world.facts).distribution:
         layers[KUBERNETES].append(Detail(KUBERNETES, version.text))
     labels = defaultdict[object, set[str]](set)

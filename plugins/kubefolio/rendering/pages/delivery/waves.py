@@ -16,7 +16,7 @@ from kubefolio.model.status.drift import list_generators
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
 from kubefolio.rendering.components.tone import State
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import World, find_kubernetes_version
 from kubefolio.rendering.pages.parts import Note
 
 MAX_ON_FLOOR = 24
@@ -110,7 +110,7 @@ def _build_chip(world: World, application: Application) -> Chip:
 
 
 def _describe_cluster(world: World) -> str:
-    version = world.measured["cluster.version"]
+    version = find_kubernetes_version(world)
     nodes = len(seen(world.facts.nodes))
     if isinstance(version.value, Missing) or not nodes:
         return "Kubernetes"
