@@ -40,8 +40,7 @@ def running(folder: Path, *arguments: str) -> Iterator[tuple[str, str]]:
     """Start it, and yield its output up to the URL, and the home page."""
     environment = {**os.environ, "PYTHONUNBUFFERED": "1"}
     command = [sys.executable, "-m", "kubefolio", *arguments]
-    pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-    with subprocess.Popen(command, cwd=folder, env=environment, text=True, **pipes) as child:
+    with subprocess.Popen(command, cwd=folder, env=environment, stdout=subprocess.PIPE, text=True) as child:
         assert child.stdout
         try:
             said = ""
@@ -66,13 +65,13 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.mark.slow
-def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(folder: Path) -> None:
+def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(folder: Path, capfd) -> None:
     write_snapshot(read_example(), folder.parent / "home.json")
     with running(folder, "try", "../home.json") as (said, page):
         assert "35 applications. The internet reaches 5, and 1 gateway. One is crashing: paperless-ngx.\n" in said
         assert re.search(r"^   6 The internet +10 Private network +19 Inside only *$", said, re.MULTILINE)
         assert re.search(r"^   \S+ +\S+ +\S+\n.*and 6 more +and 15 more$", said, re.MULTILINE | re.DOTALL)
-        assert "This is the demo" not in said
+        assert "This is the demo" not in capfd.readouterr().err
         assert 'class="kf-map' in page
         assert not re.search(r'CV|projects/|blog/|evidence/|"Person"', page)
     assert list(folder.iterdir()) == []
@@ -82,9 +81,9 @@ def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(fol
 
 
 @pytest.mark.slow
-def test_without_a_cluster_the_terminal_says_that_it_shows_the_demo(folder: Path) -> None:
-    with running(folder, "try") as (said, _):
-        assert said.index("This is the demo") < said.index("Found 35 applications")
+def test_without_a_cluster_the_terminal_says_that_it_shows_the_demo(folder: Path, capfd) -> None:
+    with running(folder, "try"):
+        assert "This is the demo" in capfd.readouterr().err
 
 
 TAKE_THE_PORT = """
