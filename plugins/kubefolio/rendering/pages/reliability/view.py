@@ -103,7 +103,7 @@ def _build_view(world: World) -> ReliabilityView:
         methods=[_describe_method(world, objective) for objective in windows],
         measures=relative(RELIABILITY, MEASURES),
         traffic=None if has_metrics else describe_traffic(world),
-        metrics_link=relative(RELIABILITY, METRICS) if has_metrics and not unread else "",
+        metrics_link=relative(RELIABILITY, METRICS) if has_metrics else "",
         has_partial_outage=any(day.outage_min > round(day.down_min) for day in all_days),
         is_private=world.site.is_private,
     )
