@@ -98,4 +98,4 @@ def test_without_the_api_servers_version_both_pages_give_that_of_the_nodes():
 
 def test_without_prometheus_no_link_promises_traffic():
     facts = without(read_objects(NODES), "queries", cause="not-configured")
-    assert read_texts(show(facts)["reliability"], ".kf-sum a") == ["More figures are on the Metrics page"]
+    assert read_texts(show(facts)["reliability"], ".kf-sum a") == ["See also the Metrics page"]
