@@ -16,6 +16,9 @@ from kubefolio.model.layers import PLATFORM_LAYERS
 _APPLICATIONS = 60
 _MONTHS = 60
 _BLOCK = '{{ portfolio("track_record") }}'
+_PLUGIN = "  - kubefolio:\n"
+_TIME_LIMIT = "      track_record: {timeout_s: 600}\n"
+"""Within the default, a slow machine doesn't read all past commits."""
 _PLATFORM = [ids.split()[0] for purposes in PLATFORM_LAYERS.values() for ids in purposes.values()]
 
 
@@ -26,6 +29,8 @@ def measure_track_record(report: Report, folder: Path, rounds: int) -> None:
     sites = [folder / "with", folder / "without"]
     for site in sites:
         measure([BIN / "kubefolio", "init", site, "--from", repository, "--name", "Benchmark", "--yes"], folder, env)
+    config = sites[0] / "mkdocs.yml"
+    config.write_text(config.read_text("utf-8").replace(_PLUGIN, _PLUGIN + _TIME_LIMIT), "utf-8")
     page = sites[1] / "docs/projects/cluster.md"
     page.write_text(page.read_text("utf-8").replace(_BLOCK, ""), "utf-8")
 
