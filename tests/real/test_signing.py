@@ -91,7 +91,10 @@ def test_a_signature_that_would_publish_a_private_address_is_refused(proxy: Faul
     token = ".".join(urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=") for part in parts)
     proxy.faults.set("/default/token$", reply(Answer(201, json.dumps({"status": {"token": f"{token}.c2ln"}}).encode())))
     settings = KubernetesSettings(kubeconfig=str(proxy.kubeconfig), signed_by="default/default")
-    with pytest.raises(SourceError, match=re.escape(f"private host {host}")):
+    with pytest.raises(SourceError, match=re.escape(f"private host {host}. Add it to domains.publish")):
         sign(settings, b"{}", Publisher(Decisions(domains=Choice(others=others))))
+    proxy.faults.set("/openid/v1/jwks$", reply(Answer(200, b'{"keys": [{"kid": "one"}]}')))
+    signed = sign(settings, b"{}", Publisher(Decisions(domains=Choice(publish=(host,), others=others))))
+    assert json.loads(signed)["statement"] == f"{token}.c2ln"
     with pytest.raises(SourceError, match="default/nobody can't create a token"):
         sign(KubernetesSettings(kubeconfig=str(proxy.kubeconfig), signed_by="default/nobody"), b"{}", Publisher())

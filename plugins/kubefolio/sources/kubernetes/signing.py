@@ -36,7 +36,6 @@ def sign(settings: KubernetesSettings, content: bytes, publisher: Publisher) -> 
     head, claims = (json.loads(urlsafe_b64decode(f"{part}==")) for part in token.split(".")[:2])
     host = urlsplit(claims["iss"]).hostname or claims["iss"]
     if not (host in EVERYWHERE or publisher.shows_host(host)):
-        raise SourceError(
-            f"signed_by: the signature has the private host {host}. Publish its domain, or don't sign", ""
-        )
+        advice = "Add it to domains.publish in public.yml, or don't sign"
+        raise SourceError(f"signed_by: the signature has the private host {host}. {advice}", "")
     return json.dumps({"statement": token, "key": next(key for key in keys if key["kid"] == head["kid"])}).encode()
