@@ -13,7 +13,7 @@ from typing import Any
 
 from kubefolio.config.overrides import OVERRIDES, Overrides
 from kubefolio.core.errors import SettingsError
-from kubefolio.sources.gitops.files.settings import is_scp_like
+from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.dump_files import is_dump
 from kubefolio.sources.kubernetes.kubeconfig import list_context_names
 
@@ -139,7 +139,7 @@ def find_source(text: str, options: Mapping[str, Any]) -> tuple[str, str]:
         return "gitops", f"https://github.com/{text}"
     if re.fullmatch(r"[\w-]+(\.[\w-]+)+/\S+", text):
         return "gitops", f"https://{text}"
-    if "://" in text or is_scp_like(text):
+    if is_git_url(text):
         return "gitops", text
     close = get_close_matches(text, contexts, 1)
     meant = f"Did you mean the context '{close[0]}'?" if close else f"Your contexts: {', '.join(contexts) or 'none'}."

@@ -24,7 +24,7 @@ from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, find_key, find_repeated, line_of
 from kubefolio.privacy.decisions import FILE, Decisions, read_decisions
 from kubefolio.rendering.portfolio.profile import Profile
-from kubefolio.sources.gitops.files.settings import is_scp_like
+from kubefolio.sources.gitops.files.settings import is_git_url
 
 FILES = ("dump", "kubeconfig", "token_file", "password_file", "ca_file")
 """Options of sources that are file paths."""
@@ -143,7 +143,7 @@ def _resolve(name: str, options: object, base: Path) -> object:
     if not isinstance(options, Mapping):
         return options
     url = options.get("url")
-    is_folder = name == "gitops" and isinstance(url, str) and "://" not in url and not is_scp_like(url)
+    is_folder = name == "gitops" and isinstance(url, str) and not is_git_url(url)
     return _resolve_paths(options, (*FILES, "url") if is_folder else FILES, base)
 
 

@@ -24,7 +24,7 @@ from kubefolio.facts.urls import split_git_url
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.budget import MAX_FILE_BYTES
 from kubefolio.sources.gitops.files.git import NOT_READ
-from kubefolio.sources.gitops.files.settings import GitopsSettings, is_scp_like
+from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
 
 LINK = "120000"
@@ -172,7 +172,7 @@ def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkou
     """Open the repository in the settings, or raise SourceError."""
     with ExitStack() as stack:
         local = Path(settings.url).expanduser()
-        if "://" not in settings.url and not is_scp_like(settings.url):
+        if not is_git_url(settings.url):
             if not local.is_dir():
                 detail = f"gitops: there's no folder {local.name}. Write a Git URL or the path of a folder"
                 raise SourceError(detail, f"{NOT_READ}: there is none")
@@ -191,7 +191,7 @@ def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkou
 
 def locate_store(settings: GitopsSettings, cache_dir: Path) -> Path:
     """Return where a repository's commits are: in its folder, or for a URL in the cache."""
-    if "://" in settings.url or is_scp_like(settings.url):
+    if is_git_url(settings.url):
         return cache_dir / "gitops" / f"{git.cache_name(settings.url)}.git"
     return Path(settings.url).expanduser()
 

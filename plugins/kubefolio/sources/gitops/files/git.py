@@ -24,7 +24,7 @@ from kubefolio.core.processes import kill_tree
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops.files.budget import MAX_FILE_BYTES
-from kubefolio.sources.gitops.files.settings import is_scp_like
+from kubefolio.sources.gitops.files.settings import is_git_url
 
 NOT_READ = "the repository could not be read"
 NOT_FETCHED = "the repository could not be fetched"
@@ -325,7 +325,7 @@ def cache_name(url: str) -> str:
 
 def strip_url(url: str) -> Untrusted:
     """Return a Git URL without credentials; of a local path only the folder's name."""
-    if "://" not in url and not is_scp_like(url):
+    if not is_git_url(url):
         return Untrusted(Path(url).resolve().name)
     if url.startswith("file://"):
         return Untrusted(Path(urlsplit(url).path).name)

@@ -10,7 +10,7 @@ from kubefolio.core.version_ranges import VersionRange, parse_range
 from kubefolio.core.versions import parse_semver
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import Checkout, Tree, commit_tree, described, resolve
-from kubefolio.sources.gitops.files.settings import GitopsSettings, is_scp_like
+from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
 
 USUAL_BRANCHES = ("main", "master")
@@ -31,7 +31,7 @@ class Revisions(ExitStack):
         self._trees: dict[str, Tree] = {opened.repository.commit: opened.tree}
         self._blobs: git.Blobs | None = None
         self._remote: git.Remote | None = None
-        if "://" in settings.url or is_scp_like(settings.url):
+        if is_git_url(settings.url):
             token = read_secret("gitops.token", settings.token_file, settings.token_env)
             self._remote = git.parse_remote(settings.url, token)
 

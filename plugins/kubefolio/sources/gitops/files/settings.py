@@ -41,6 +41,11 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     """Limit for rendering all applications, beyond the minimum that each one gets."""
 
 
+def is_git_url(source: str) -> bool:
+    """Return whether a repository is named by a URL, and not by a path."""
+    return "://" in source or is_scp_like(source)
+
+
 def is_scp_like(url: str) -> bool:
     """Return whether a URL has Git's short SSH form, `user@host:path`."""
     head, colon, _ = url.partition(":")
