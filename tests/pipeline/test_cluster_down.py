@@ -275,7 +275,66 @@ def test_a_public_build_that_stops_names_the_private_site_that_stays(tmp_path, h
     assert LEFTOVER not in site.run("build", "--private").output
     assert LEFTOVER not in site.run("build", "-d", "public").output
     site.write("public.yml", "]")
-    command = [sys.executable, "-m", "mkdocs", "build"]
-    assert LEFTOVER in subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False).stderr
+    assert LEFTOVER in run_mkdocs(site, "build").stderr
     site.write("mkdocs.yml", "]")
     assert LEFTOVER in site.refuse("build", code=2)
+
+
+def run_mkdocs(site, *arguments):
+    command = [sys.executable, "-m", "mkdocs", *arguments]
+    return subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("outage", ["refused", "cut dump", "deleted dump", "deleted repository"])
+def test_the_scan_knows_the_private_names_of_the_last_data_even_if_no_page_shows_it(tmp_path, home, outage):
+    site = SmallSite(tmp_path / "notes")
+    dump = tmp_path / "dump.json"
+    dump.write_text(json.dumps({"apiVersion": "apps/v1", "kind": "Deployment"} | describe_deployment("zebrabank")))
+    sources = {"kubernetes": {"dump": "../dump.json"}} if "dump" in outage else home.sources
+    create_repository(tmp_path / "infra")
+    site.configure(sources={**sources, "gitops": {"url": "../infra"}})
+    site.write("public.yml", "names: {hide: [zebra*]}\n")
+    site.succeed("build")
+    home.refused = "/"
+    dump.write_text("{")
+    if outage == "deleted dump":
+        dump.unlink()
+    if outage == "deleted repository":
+        (tmp_path / "infra").rename(tmp_path / "moved")
+    site.write("docs/mine.md", "I run zebrabank.\n")
+    build = run_mkdocs(site, "build")
+    assert build.returncode == 1
+    assert "docs/mine.md:1" in build.stderr
+    assert "docs/mine.md:1" in site.refuse("build", "--no-strict", "--accept-loss")
+
+
+def create_repository(folder):
+    folder.mkdir(exist_ok=True)
+    for command in ("init", "config user.name Ada", "config user.email ada@example.org", "commit --allow-empty -m Go"):
+        subprocess.run(["git", *command.split()], cwd=folder, capture_output=True, check=True)
+
+
+@pytest.mark.slow
+def test_gh_deploy_publishes_the_last_data_with_its_date_and_not_an_empty_site(tmp_path, home):
+    site = SmallSite(tmp_path / "notes")
+    site.configure(sources=home.sources, only=["applications", "data"])
+    site.write("public.yml", "names: {publish: [zebrabank]}\n")
+    create_repository(site.folder)
+    create_repository(tmp_path / "remote")
+    subprocess.run(["git", "remote", "add", "origin", "../remote"], cwd=site.folder, check=True)
+
+    def deploy():
+        deployed = run_mkdocs(site, "gh-deploy")
+        assert deployed.returncode == 0, deployed.stderr
+        command = ["git", "show", "gh-pages:applications/index.html"]
+        return subprocess.check_output(command, cwd=tmp_path / "remote", encoding="utf-8")
+
+    assert "showing data from" not in deploy()
+    home.refused = "/"
+    page = deploy()
+    assert "showing data from" in page
+    assert "zebrabank" in page
+    assert run_mkdocs(site, "gh-deploy", "--strict").returncode == 1
+    home.refused = "deployments"  # the role was narrowed
+    assert "showing data from" not in deploy()

@@ -260,7 +260,8 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
 def _read_live(settings: Settings, warn: Warn) -> FactSet:
     catalogue = load_catalogue(settings.measures, settings.standard)  # the last data must have the site's own queries
     facts = collect(settings, datetime.now(UTC), catalogue=catalogue, warn=warn)
-    return keep_last_data(facts, settings, CONFIG)
+    keep_last_data(facts, settings, CONFIG)
+    return facts
 
 
 def _read_commit(settings: Settings, commit: str | None) -> FactSet:

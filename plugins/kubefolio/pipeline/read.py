@@ -65,6 +65,8 @@ class _Unredacted:
     cluster: Cluster
     fallback: FactSet | None
     """The facts of its snapshot, if something live failed."""
+    last_data: FactSet | None = None
+    """What the site doesn't show during an outage. Its private names must still stay out of the owner's pages."""
 
     @property
     def fact_sets(self) -> tuple[FactSet, ...]:
@@ -105,7 +107,8 @@ def read_site(
     redactor = None
     if settings.edition == "public":
         fact_sets = chain.from_iterable(unredacted.fact_sets for unredacted in read)
-        redactor = make_redactor(settings, tuple(fact_sets), warn)
+        last_data = (unredacted.last_data for unredacted in read if unredacted.last_data)
+        redactor = make_redactor(settings, (*fact_sets, *last_data), warn)
     edition = Edition(tuple(_prepare(unredacted, redactor, settings.software, warn) for unredacted in read))
     read.clear()  # the histories can use the memory of the private facts
     refuse_worse_site(edition.clusters, policy)
@@ -170,6 +173,7 @@ def _read_cluster(
     own = settings.of_cluster(name) if name else settings
     warn = _prefix_warnings(name, warn)
     fallback = None
+    last_data = None
     is_starting = False
     if own.sources.is_live:
         told: list[str] = []
@@ -179,7 +183,7 @@ def _read_cluster(
         if policy.stays_online and (started := finish_own_start(facts, now)):
             facts = started
             is_starting = True
-        facts = keep_last_data(facts, own, config_file, policy, warn)
+        facts, last_data = _use_last_data(facts, own, config_file, policy, warn)
         summed_up = find_stand_ins(facts) if policy.is_serving else {}
         for text in told:
             warn(Remark(text) if isinstance(text, SourceProblem) and text.source in summed_up else text)
@@ -205,7 +209,7 @@ def _read_cluster(
         is_site_starting=is_starting,
         has_real_names=has_real_names(facts),
     )
-    read = _Unredacted(cluster, fallback)
+    read = _Unredacted(cluster, fallback, last_data)
     if name:
         try:
             _refuse_other_cluster(name, settings.clusters[name].id, read.fact_sets)
@@ -218,6 +222,18 @@ def _read_cluster(
         consequence = ", so the private site shows no more" if settings.edition == "private" else ""
         warn(Remark(f"the snapshot has public data only{consequence}"))
     return read
+
+
+def _use_last_data(
+    live: FactSet, settings: Settings, config_file: Path, policy: Policy, warn: Warn
+) -> tuple[FactSet, FactSet | None]:
+    """Return the facts that a build with this policy shows, and the last data if that has more."""
+    completed = keep_last_data(live, settings, config_file, policy, warn)
+    if policy.shows_last_data or policy.is_deploying:
+        return completed, None
+    if not find_stand_ins(completed):
+        return live, None
+    return live, add_statements(completed, settings, may_be_old=True, is_unattended=True)
 
 
 @contextmanager

@@ -136,7 +136,9 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     def _begin(self, config: MkDocsConfig) -> None:
         """Tell the content how MkDocs builds this site, and let it read settings and facts."""
         content = self.content
-        content.policy = dataclasses.replace(content.policy, is_strict=bool(config.strict), is_serving=self.is_serving)
+        content.policy = dataclasses.replace(
+            content.policy, is_strict=bool(config.strict), is_serving=self.is_serving, is_deploying=self._publishes
+        )
         content.log.on_problem = lambda problem: log_problem(problem, stops=problem.stops(content.policy))
         gate = config.plugins.get(GATE_PLUGIN)
         language = language_of(config)

@@ -32,6 +32,7 @@ from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.fallback import stand_in
 from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable, lists_nothing
 from kubefolio.pipeline.reading.track_record import wants_track_record
+from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
@@ -45,14 +46,14 @@ def find_preview_data(config_file: Path, sources: SourcesSettings) -> Path:
     """Return the folder for a site's last data. Another context or repository has a folder of its own."""
     cluster = sources.kubernetes and _identify_cluster(sources.kubernetes)
     git = sources.gitops
-    repository = git and (_resolve(git.url), git.ref, git.path, git.environment)
+    repository = git and (_identify_repository(git.url), git.ref, git.path, git.environment)
     return find_last_data(config_file.resolve().parent / sha256(ascii((cluster, repository)).encode()).hexdigest())
 
 
 def _identify_cluster(settings: KubernetesSettings) -> object:
     """Return what tells a cluster from others while it's down. Many contexts are called `default`."""
     if settings.dump:
-        return _resolve(settings.dump)
+        return os.path.realpath(settings.dump)
     try:
         kubeconfig = read_kubeconfig(settings.kubeconfig)
         cluster = kubeconfig.select(settings.context).cluster
@@ -62,24 +63,25 @@ def _identify_cluster(settings: KubernetesSettings) -> object:
     return context, cluster.get("certificate-authority-data") or cluster["server"]
 
 
-def _resolve(source: str) -> str:
-    return os.path.realpath(source) if os.path.lexists(source) else source
+def _identify_repository(source: str) -> str:
+    return source if is_git_url(source) else os.path.realpath(source)
 
 
 def keep_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
 ) -> FactSet:
-    """Add a cluster's live facts to its last data, and return the facts that a build with this policy shows."""
+    """Add a cluster's live facts to its last data, and return them with that data for what can't be read now."""
     name = next(iter(settings.cluster_names), "cluster")
     file = (policy.last_data or find_preview_data(config_file, settings.sources)) / f"{name}.json"
-    # A preview has no --accept-loss, so it follows a role that was narrowed.
-    accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
+    # These have no --accept-loss, so they follow a role that was narrowed.
+    follows_role = policy.is_serving or policy.is_deploying
+    accepts_loss = policy.accepts_loss or (follows_role and not lists_nothing(live))
     if policy.shows_last_data:
         earlier = _list_earlier_files(file, config_file, policy)
         return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
     if is_owners_computer() and locate_config(config_file).is_file():  # `try` has no site, and CI may upload its cache
         kept = _carry_track_record(live, file) if wants_track_record(settings, config_file) else live
-        complete_from_last_data(kept, file, ignore, accepts_loss=accepts_loss)
+        return complete_from_last_data(kept, file, ignore, accepts_loss=accepts_loss)
     return live
 
 
