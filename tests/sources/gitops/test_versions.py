@@ -246,3 +246,10 @@ def test_of_unknown_software_only_a_releases_manifest_gives_a_version(tmp_path, 
     files = {"web.yaml": application("web", in_folder("web"))}
     files["web/kustomization.yaml"] = f"resources: ['https://github.com/maker/web/{base}']"
     assert read_web(write(tmp_path, files)).version == version
+
+
+@pytest.mark.parametrize("image", ["ghcr.io/maker/web:v1.9.0", "{repository: ghcr.io/maker/web, tag: v1.9.0}"])
+def test_the_image_in_a_custom_resource_that_gives_the_version_is_listed(tmp_path, image):
+    proxy = f"{{apiVersion: maker.io/v1, kind: WebProxy, metadata: {{name: web}}, spec: {{image: {image}}}}}"
+    web = read_web(write(tmp_path, {"web.yaml": application("web", in_folder("web")), "web/proxy.yaml": proxy}))
+    assert (web.version, web.images) == ("v1.9.0", ("ghcr.io/maker/web:v1.9.0",))

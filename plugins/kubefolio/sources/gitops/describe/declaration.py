@@ -41,8 +41,8 @@ from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Build, Obj
 from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import chart_name, sources_of
 from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, Delivery, Node, name_destination
-from kubefolio.sources.gitops.render.images import of_build, of_objects
-from kubefolio.sources.gitops.render.operated import expand_database_charts
+from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
+from kubefolio.sources.gitops.render.operated import expand_database_charts, name_written_image
 from kubefolio.sources.gitops.render.remote_bases import list_remote_software, with_remote_sources
 
 WAVE = "argocd.argoproj.io/sync-wave"
@@ -97,6 +97,8 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     images = of_build(build)
     installed = with_remote_sources(build, specific["sources"])
     main = confirm_guessed_tag(obj.name, find_main_images(obj.name, installed), installed)
+    in_custom_resources = {read_image(name_written_image(item)) for item in build.objects}
+    images.update(image for image in main.images if image and image in in_custom_resources)
     variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
     said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
     runs_in = find_home(build, place.namespace)
