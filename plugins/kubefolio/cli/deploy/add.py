@@ -212,7 +212,8 @@ def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
     if way == "pages":
         is_reviewed = bool(settings.decisions.key)  # a review saves the key
         review = "" if is_reviewed else "kubefolio review  # choose what's public\n"
-        return Finding("ok", text, next=f"{review}kubefolio snapshot  # save what's public, then commit and push")
+        scan = "kubefolio build  # scan your pages for private names, which CI can't\n"
+        return Finding("ok", text, next=f"{review}{scan}kubefolio snapshot  # save what's public, then commit and push")
     return Finding("ok", text, next="kubefolio doctor --deploy")
 
 
