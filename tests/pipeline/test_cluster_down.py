@@ -6,6 +6,7 @@ import stat
 import subprocess
 import sys
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 
@@ -286,7 +287,9 @@ def run_mkdocs(site, *arguments):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("outage", ["refused", "cut dump", "deleted dump", "deleted repository"])
+@pytest.mark.parametrize(
+    "outage", ["refused", "cut dump", "deleted dump", "deleted repository", "deleted kubeconfig", "other sources"]
+)
 def test_the_scan_knows_the_private_names_of_the_last_data_even_if_no_page_shows_it(tmp_path, home, outage):
     site = SmallSite(tmp_path / "notes")
     dump = tmp_path / "dump.json"
@@ -302,6 +305,10 @@ def test_the_scan_knows_the_private_names_of_the_last_data_even_if_no_page_shows
         dump.unlink()
     if outage == "deleted repository":
         (tmp_path / "infra").rename(tmp_path / "moved")
+    if outage == "deleted kubeconfig":
+        Path(home.sources["kubernetes"]["kubeconfig"]).unlink()
+    if outage == "other sources":
+        site.configure(sources=sources)
     site.write("docs/mine.md", "I run zebrabank.\n")
     build = run_mkdocs(site, "build")
     assert build.returncode == 1
@@ -316,7 +323,7 @@ def create_repository(folder):
 
 
 @pytest.mark.slow
-def test_gh_deploy_publishes_the_last_data_with_its_date_and_not_an_empty_site(tmp_path, home):
+def test_gh_deploy_keeps_the_site_that_is_online_unless_a_snapshot_stands_in(tmp_path, home):
     site = SmallSite(tmp_path / "notes")
     site.configure(sources=home.sources, only=["applications", "data"])
     site.write("public.yml", "names: {publish: [zebrabank]}\n")
@@ -324,17 +331,20 @@ def test_gh_deploy_publishes_the_last_data_with_its_date_and_not_an_empty_site(t
     create_repository(tmp_path / "remote")
     subprocess.run(["git", "remote", "add", "origin", "../remote"], cwd=site.folder, check=True)
 
-    def deploy():
+    def deploy(code):
         deployed = run_mkdocs(site, "gh-deploy")
-        assert deployed.returncode == 0, deployed.stderr
+        assert deployed.returncode == code, deployed.stderr
+        assert ("would replace your site" in deployed.stderr) == bool(code)
         command = ["git", "show", "gh-pages:applications/index.html"]
         return subprocess.check_output(command, cwd=tmp_path / "remote", encoding="utf-8")
 
-    assert "showing data from" not in deploy()
-    home.refused = "/"
-    page = deploy()
-    assert "showing data from" in page
+    page = deploy(0)
     assert "zebrabank" in page
-    assert run_mkdocs(site, "gh-deploy", "--strict").returncode == 1
-    home.refused = "deployments"  # the role was narrowed
-    assert "showing data from" not in deploy()
+    site.succeed("snapshot")
+    for refused in ("/v1/", "/"):
+        home.refused = refused
+        assert deploy(1) == page
+    site.configure(sources={"gitops": {"url": "../gone"}})
+    assert deploy(1) == page
+    site.configure(sources=home.sources, only=["applications", "data"], snapshot="snapshot.json")
+    assert "showing data from" in deploy(0)

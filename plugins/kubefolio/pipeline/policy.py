@@ -35,8 +35,6 @@ class Policy:
     """Visitors have no site until this build ends, so it leaves past commits to the next one."""
     site_dir: str = ""
     """The folder that the command writes the site to, if it names one."""
-    is_deploying: bool = False
-    """It's `mkdocs gh-deploy`, which replaces the site online. On the owner's computer, it shows the last data."""
 
     @property
     def shows_last_data(self) -> bool:

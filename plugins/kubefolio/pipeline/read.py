@@ -41,9 +41,9 @@ from kubefolio.pipeline.reading.fallback import (
     read_fallback,
     read_untracked,
 )
-from kubefolio.pipeline.reading.last_data import keep_last_data
+from kubefolio.pipeline.reading.last_data import keep_last_data, recall_cluster
 from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.losses import refuse_worse_site
+from kubefolio.pipeline.reading.losses import lists_nothing, refuse_worse_site
 from kubefolio.pipeline.reading.own_pods import finish_own_start
 from kubefolio.pipeline.reading.track_record import add_track_record, advise_on_track_record
 from kubefolio.pipeline.recording.recall import recall_uptime
@@ -229,11 +229,11 @@ def _use_last_data(
 ) -> tuple[FactSet, FactSet | None]:
     """Return the facts that a build with this policy shows, and the last data if that has more."""
     completed = keep_last_data(live, settings, config_file, policy, warn)
-    if policy.shows_last_data or policy.is_deploying:
-        return completed, None
-    if not find_stand_ins(completed):
-        return live, None
-    return live, add_statements(completed, settings, may_be_old=True, is_unattended=True)
+    shown = completed if policy.shows_last_data else live
+    unshown = recall_cluster(settings, config_file) if lists_nothing(completed) else None
+    if not unshown and not policy.shows_last_data and find_stand_ins(completed):
+        unshown = completed
+    return shown, unshown and add_statements(unshown, settings, may_be_old=True, is_unattended=True)
 
 
 @contextmanager

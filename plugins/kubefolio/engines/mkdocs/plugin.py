@@ -46,6 +46,7 @@ from kubefolio.pipeline.empty_pages import EMPTY_META, find_empty_pages
 from kubefolio.pipeline.menu import add_private_pages
 from kubefolio.pipeline.own_pages.todos import drop_todos
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
+from kubefolio.pipeline.reading.losses import refuse_empty_deploy
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.gate import parse_exempt
 from kubefolio.rendering import markdown_extension
@@ -118,6 +119,8 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
             config.site_url = config.site_url and choose_address(self.content, config.site_url)
             _check_gate(config, self.content, is_publishing=self._publishes)
             self.content.check_data()
+            if self._publishes:
+                refuse_empty_deploy(self.content.edition.clusters)
         config.nav = upgrade_nav(
             config.nav, Path(config.docs_dir), self.content.moved, has_metrics=self.content.has_metrics
         )
@@ -136,9 +139,7 @@ class KubefolioPlugin(BasePlugin[RawConfig]):
     def _begin(self, config: MkDocsConfig) -> None:
         """Tell the content how MkDocs builds this site, and let it read settings and facts."""
         content = self.content
-        content.policy = dataclasses.replace(
-            content.policy, is_strict=bool(config.strict), is_serving=self.is_serving, is_deploying=self._publishes
-        )
+        content.policy = dataclasses.replace(content.policy, is_strict=bool(config.strict), is_serving=self.is_serving)
         content.log.on_problem = lambda problem: log_problem(problem, stops=problem.stops(content.policy))
         gate = config.plugins.get(GATE_PLUGIN)
         language = language_of(config)

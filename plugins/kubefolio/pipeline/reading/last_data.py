@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
+from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -18,7 +19,7 @@ from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.core.errors import SnapshotError
-from kubefolio.core.files import cache_folder
+from kubefolio.core.files import cache_folder, write_whole
 from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import Missing, Reading
@@ -71,18 +72,49 @@ def keep_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
 ) -> FactSet:
     """Add a cluster's live facts to its last data, and return them with that data for what can't be read now."""
-    name = next(iter(settings.cluster_names), "cluster")
+    name = _name_cluster(settings)
     file = (policy.last_data or find_preview_data(config_file, settings.sources)) / f"{name}.json"
-    # These have no --accept-loss, so they follow a role that was narrowed.
-    follows_role = policy.is_serving or policy.is_deploying
-    accepts_loss = policy.accepts_loss or (follows_role and not lists_nothing(live))
+    # A preview has no --accept-loss, so it follows a role that was narrowed.
+    accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
+    # `try` has no site, and CI may upload its cache.
+    is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
+    if is_owners_site and settings.sources.kubernetes and not lists_nothing(live):
+        _point_to(file, _find_pointer(settings, config_file))
     if policy.shows_last_data:
         earlier = _list_earlier_files(file, config_file, policy)
         return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
-    if is_owners_computer() and locate_config(config_file).is_file():  # `try` has no site, and CI may upload its cache
+    if is_owners_site:
         kept = _carry_track_record(live, file) if wants_track_record(settings, config_file) else live
         return complete_from_last_data(kept, file, ignore, accepts_loss=accepts_loss)
     return live
+
+
+def recall_cluster(settings: Settings, config_file: Path) -> FactSet | None:
+    """Return what a site last read from a cluster, even if its kubeconfig is gone or its sources have changed.
+
+    It may be another cluster's data, so it's only for the gate.
+    """
+    try:
+        pointer = _find_pointer(settings, config_file)
+        return read_snapshot(Path(os.fsdecode(pointer.read_bytes())))
+    except (SnapshotError, OSError, ValueError):
+        return None
+
+
+def _name_cluster(settings: Settings) -> str:
+    return next(iter(settings.cluster_names), "cluster")
+
+
+def _find_pointer(settings: Settings, config_file: Path) -> Path:
+    """Return the file that has the path of the last data that a site read from a cluster."""
+    return find_last_data(locate_config(config_file).resolve()) / f"{_name_cluster(settings)}.path"
+
+
+def _point_to(file: Path, pointer: Path) -> None:
+    with suppress(OSError):  # then the data can't be kept either
+        pointer.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        ignore_folder(pointer.parent)
+        write_whole(pointer, bytes(file))
 
 
 def _carry_track_record(live: FactSet, file: Path) -> FactSet:

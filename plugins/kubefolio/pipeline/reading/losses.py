@@ -7,12 +7,14 @@ from pathlib import Path
 from typing import Any, NoReturn, TypeGuard
 
 from kubefolio.core.errors import SnapshotError, SourceError
+from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, fields_of, readings
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import failed_sources, is_failure
 from kubefolio.facts.snapshot import Outline, decode_snapshot
+from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.recording.history import advise_rebuilt
 
@@ -92,6 +94,20 @@ def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
         reasons += [f"{prefix}{loss.missing}" for loss in losses]
     if reasons:
         _refuse("The site", reasons)
+
+
+def refuse_empty_deploy(clusters: Fleet) -> None:
+    """Raise a SourceError if `mkdocs gh-deploy` would replace the site with one that has no cluster's data.
+
+    CI may never reach the cluster, and publish what Git declares.
+    """
+    if is_owners_computer() and all(_lacks_main_source(cluster.facts) for cluster in clusters):
+        headline = "gh-deploy would replace your site with one that lacks the cluster's data"
+        raise SourceError(f"{headline}. Try again when it can be read, or set the 'snapshot' option", headline)
+
+
+def _lacks_main_source(facts: FactSet) -> bool:
+    return "gitops" in failed_sources(facts) if has_only_git(facts) else lists_nothing(facts)
 
 
 def read_replaced(file: Path) -> FactSet | None:
