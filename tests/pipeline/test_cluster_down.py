@@ -38,16 +38,17 @@ def _on_the_owners_computer(monkeypatch):
 
 
 class _Api:
-    """An API server with one Deployment. It answers 403 for the paths that contain `refused`."""
+    """An API server with one Deployment. It answers with `status` for the paths that contain `refused`."""
 
     def __init__(self, name):
         self.name = name
         self.refused = "nothing"
+        self.status = 403
         self.sources = {}
 
     def answer(self, request):
         if self.refused in request.path:
-            return Answer(status=403)
+            return Answer(status=self.status)
         bodies = {
             "version": {"gitVersion": "v1.34.0"},
             "apis": {"groups": [{"versions": [{"groupVersion": "apps/v1"}]}]},
@@ -316,6 +317,27 @@ def test_the_scan_knows_the_private_names_of_the_last_data_even_if_no_page_shows
     assert "docs/mine.md:1" in site.refuse("build", "--no-strict", "--accept-loss")
 
 
+@pytest.mark.parametrize("refused", ["/", "deployments"])
+def test_the_scan_has_the_names_from_all_of_the_sites_sources_until_a_loss_is_accepted(tmp_path, home, edge, refused):
+    site = SmallSite(tmp_path)
+    site.write("public.yml", "names: {hide: [zebra*]}\n")
+
+    def list_known(sources, **policy):
+        site.configure(sources=sources)
+        file = tmp_path / "mkdocs.yml"
+        edition = read_site(load_settings(file), datetime.now(UTC), policy=Policy(**policy), config_file=file)
+        return {known.value for known in edition.known_values}
+
+    assert "zebrabank" in list_known(home.sources)
+    assert "zebrabank" not in list_known(edge.sources)
+    home.refused = refused
+    changed = {**home.sources, "gitops": {"url": "infra"}}
+    for _ in range(2):
+        assert "zebrabank" in list_known(changed)
+    home.refused = "deployments"
+    assert "zebrabank" not in list_known(changed, accepts_loss=True)
+
+
 def create_repository(folder):
     folder.mkdir(exist_ok=True)
     for command in ("init", "config user.name Ada", "config user.email ada@example.org", "commit --allow-empty -m Go"):
@@ -344,6 +366,9 @@ def test_gh_deploy_keeps_the_site_that_is_online_unless_a_snapshot_stands_in(tmp
     for refused in ("/v1/", "/"):
         home.refused = refused
         assert deploy(1) == page
+    home.refused = "/apis/apps"
+    home.status = 500
+    assert deploy(1) == page
     site.configure(sources={"gitops": {"url": "../gone"}})
     assert deploy(1) == page
     site.configure(sources=home.sources, only=["applications", "data"], snapshot="snapshot.json")

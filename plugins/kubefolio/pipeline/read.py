@@ -41,9 +41,9 @@ from kubefolio.pipeline.reading.fallback import (
     read_fallback,
     read_untracked,
 )
-from kubefolio.pipeline.reading.last_data import keep_last_data, recall_cluster
+from kubefolio.pipeline.reading.last_data import keep_last_data, recall_other_data
 from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.losses import lists_nothing, refuse_worse_site
+from kubefolio.pipeline.reading.losses import refuse_worse_site
 from kubefolio.pipeline.reading.own_pods import finish_own_start
 from kubefolio.pipeline.reading.track_record import add_track_record, advise_on_track_record
 from kubefolio.pipeline.recording.recall import recall_uptime
@@ -65,7 +65,7 @@ class _Unredacted:
     cluster: Cluster
     fallback: FactSet | None
     """The facts of its snapshot, if something live failed."""
-    last_data: FactSet | None = None
+    last_data: tuple[FactSet, ...] = ()
     """What the site doesn't show during an outage. Its private names must still stay out of the owner's pages."""
 
     @property
@@ -107,7 +107,7 @@ def read_site(
     redactor = None
     if settings.edition == "public":
         fact_sets = chain.from_iterable(unredacted.fact_sets for unredacted in read)
-        last_data = (unredacted.last_data for unredacted in read if unredacted.last_data)
+        last_data = chain.from_iterable(unredacted.last_data for unredacted in read)
         redactor = make_redactor(settings, (*fact_sets, *last_data), warn)
     edition = Edition(tuple(_prepare(unredacted, redactor, settings.software, warn) for unredacted in read))
     read.clear()  # the histories can use the memory of the private facts
@@ -173,7 +173,7 @@ def _read_cluster(
     own = settings.of_cluster(name) if name else settings
     warn = _prefix_warnings(name, warn)
     fallback = None
-    last_data = None
+    last_data: tuple[FactSet, ...] = ()
     is_starting = False
     if own.sources.is_live:
         told: list[str] = []
@@ -226,14 +226,16 @@ def _read_cluster(
 
 def _use_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy, warn: Warn
-) -> tuple[FactSet, FactSet | None]:
-    """Return the facts that a build with this policy shows, and the last data if that has more."""
+) -> tuple[FactSet, tuple[FactSet, ...]]:
+    """Return the facts that a build with this policy shows, and the last data that only its gate needs."""
     completed = keep_last_data(live, settings, config_file, policy, warn)
     shown = completed if policy.shows_last_data else live
-    unshown = recall_cluster(settings, config_file) if lists_nothing(completed) else None
-    if not unshown and not policy.shows_last_data and find_stand_ins(completed):
-        unshown = completed
-    return shown, unshown and add_statements(unshown, settings, may_be_old=True, is_unattended=True)
+    if settings.edition == "private":
+        return shown, ()
+    unshown = list(recall_other_data(completed, settings, config_file))
+    if not policy.shows_last_data and find_stand_ins(completed):
+        unshown.append(completed)
+    return shown, tuple(add_statements(facts, settings, may_be_old=True, is_unattended=True) for facts in unshown)
 
 
 @contextmanager

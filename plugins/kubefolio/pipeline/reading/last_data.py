@@ -7,7 +7,7 @@ So they're in the cache or on the pod's volume, for the owner only, and never in
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -36,6 +36,9 @@ from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
+
+_MAX_OTHER_FILES = 8
+"""Dumps with a date in their names would add a file each day."""
 
 
 def find_last_data(target: Path) -> Path:
@@ -78,8 +81,8 @@ def keep_last_data(
     accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
     # `try` has no site, and CI may upload its cache.
     is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
-    if is_owners_site and settings.sources.kubernetes and not lists_nothing(live):
-        _point_to(file, _find_pointer(settings, config_file))
+    if is_owners_site and not (policy.last_data or lists_nothing(live)):
+        _add_to_index(file, _find_index(settings, config_file), drops_others=policy.accepts_loss)
     if policy.shows_last_data:
         earlier = _list_earlier_files(file, config_file, policy)
         return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
@@ -89,32 +92,45 @@ def keep_last_data(
     return live
 
 
-def recall_cluster(settings: Settings, config_file: Path) -> FactSet | None:
-    """Return what a site last read from a cluster, even if its kubeconfig is gone or its sources have changed.
+def recall_other_data(facts: FactSet, settings: Settings, config_file: Path) -> Iterator[FactSet]:
+    """Yield incomplete facts as each file completes them that the site has read with another kubeconfig or source.
 
-    It may be another cluster's data, so it's only for the gate.
+    That may be another cluster's data, so it's only for the gate.
     """
-    try:
-        pointer = _find_pointer(settings, config_file)
-        return read_snapshot(Path(os.fsdecode(pointer.read_bytes())))
-    except (SnapshotError, OSError, ValueError):
-        return None
+    if not any(_find_shortfall(reading) for _, reading in readings(facts)):
+        return
+    own_folder = find_preview_data(config_file, settings.sources)
+    for file in _read_index(_find_index(settings, config_file)):
+        if file.parent == own_folder:
+            continue
+        with suppress(SnapshotError):
+            completed = _complete(facts, read_snapshot(file), accepts_loss=False)
+            if completed != facts:
+                yield completed
 
 
 def _name_cluster(settings: Settings) -> str:
     return next(iter(settings.cluster_names), "cluster")
 
 
-def _find_pointer(settings: Settings, config_file: Path) -> Path:
-    """Return the file that has the path of the last data that a site read from a cluster."""
-    return find_last_data(locate_config(config_file).resolve()) / f"{_name_cluster(settings)}.path"
+def _find_index(settings: Settings, config_file: Path) -> Path:
+    """Return the file that lists the paths of a site's last data, newest first."""
+    return find_last_data(locate_config(config_file).resolve()) / f"{_name_cluster(settings)}.paths"
 
 
-def _point_to(file: Path, pointer: Path) -> None:
+def _read_index(index: Path) -> list[Path]:
+    try:
+        return [Path(os.fsdecode(line)) for line in index.read_bytes().splitlines()]
+    except OSError:
+        return []
+
+
+def _add_to_index(file: Path, index: Path, *, drops_others: bool) -> None:
+    others = [] if drops_others else [other for other in _read_index(index) if other != file]
     with suppress(OSError):  # then the data can't be kept either
-        pointer.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        ignore_folder(pointer.parent)
-        write_whole(pointer, bytes(file))
+        index.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        ignore_folder(index.parent)
+        write_whole(index, b"\n".join(map(bytes, [file, *others[:_MAX_OTHER_FILES]])))
 
 
 def _carry_track_record(live: FactSet, file: Path) -> FactSet:

@@ -97,17 +97,19 @@ def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
 
 
 def refuse_empty_deploy(clusters: Fleet) -> None:
-    """Raise a SourceError if `mkdocs gh-deploy` would replace the site with one that has no cluster's data.
+    """Raise a SourceError if `mkdocs gh-deploy` would replace the site while no cluster's applications can be read.
 
     CI may never reach the cluster, and publish what Git declares.
     """
-    if is_owners_computer() and all(_lacks_main_source(cluster.facts) for cluster in clusters):
-        headline = "gh-deploy would replace your site with one that lacks the cluster's data"
-        raise SourceError(f"{headline}. Try again when it can be read, or set the 'snapshot' option", headline)
+    if is_owners_computer() and all(_lacks_applications(cluster.facts) for cluster in clusters):
+        headline = "gh-deploy would replace your site while its applications can't be read"
+        raise SourceError(f"{headline}. To see why: kubefolio doctor", headline)
 
 
-def _lacks_main_source(facts: FactSet) -> bool:
-    return "gitops" in failed_sources(facts) if has_only_git(facts) else lists_nothing(facts)
+def _lacks_applications(facts: FactSet) -> bool:
+    if has_only_git(facts):
+        return "gitops" in failed_sources(facts)
+    return lists_nothing(facts) or is_failure(facts.deployments.value)
 
 
 def read_replaced(file: Path) -> FactSet | None:
