@@ -338,6 +338,19 @@ def test_the_scan_has_the_names_from_all_of_the_sites_sources_until_a_loss_is_ac
     assert "zebrabank" not in list_known(changed, accepts_loss=True)
 
 
+@pytest.mark.parametrize("is_server_first", [True, False])
+def test_a_build_for_a_server_and_a_plain_one_scan_with_each_others_names(tmp_path, home, is_server_first):
+    site = SmallSite(tmp_path)
+    site.configure(sources=home.sources)
+    site.write("public.yml", "names: {hide: [zebra*]}\n")
+    file = tmp_path / "mkdocs.yml"
+    for is_server in (is_server_first, not is_server_first):
+        policy = Policy(last_data=find_last_data(tmp_path / "www") if is_server else None)
+        edition = read_site(load_settings(file), datetime.now(UTC), policy=policy, config_file=file)
+        assert "zebrabank" in {known.value for known in edition.known_values}
+        home.refused = "/"
+
+
 def create_repository(folder):
     folder.mkdir(exist_ok=True)
     for command in ("init", "config user.name Ada", "config user.email ada@example.org", "commit --allow-empty -m Go"):

@@ -232,7 +232,7 @@ def _use_last_data(
     shown = completed if policy.shows_last_data else live
     if settings.edition == "private":
         return shown, ()
-    unshown = list(recall_other_data(completed, settings, config_file))
+    unshown = list(recall_other_data(completed, settings, config_file, policy))
     if not policy.shows_last_data and find_stand_ins(completed):
         unshown.append(completed)
     return shown, tuple(add_statements(facts, settings, may_be_old=True, is_unattended=True) for facts in unshown)

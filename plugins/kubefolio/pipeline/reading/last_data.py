@@ -75,13 +75,12 @@ def keep_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
 ) -> FactSet:
     """Add a cluster's live facts to its last data, and return them with that data for what can't be read now."""
-    name = _name_cluster(settings)
-    file = (policy.last_data or find_preview_data(config_file, settings.sources)) / f"{name}.json"
+    file = _find_file(settings, config_file, policy)
     # A preview has no --accept-loss, so it follows a role that was narrowed.
     accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
     # `try` has no site, and CI may upload its cache.
     is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
-    if is_owners_site and not (policy.last_data or lists_nothing(live)):
+    if is_owners_site and not lists_nothing(live):
         _add_to_index(file, _find_index(settings, config_file), drops_others=policy.accepts_loss)
     if policy.shows_last_data:
         earlier = _list_earlier_files(file, config_file, policy)
@@ -92,16 +91,16 @@ def keep_last_data(
     return live
 
 
-def recall_other_data(facts: FactSet, settings: Settings, config_file: Path) -> Iterator[FactSet]:
-    """Yield incomplete facts as each file completes them that the site has read with another kubeconfig or source.
+def recall_other_data(facts: FactSet, settings: Settings, config_file: Path, policy: Policy) -> Iterator[FactSet]:
+    """Yield the facts completed from each of the site's other files, such as that of another kubeconfig.
 
     That may be another cluster's data, so it's only for the gate.
     """
     if not any(_find_shortfall(reading) for _, reading in readings(facts)):
         return
-    own_folder = find_preview_data(config_file, settings.sources)
+    own_file = _find_file(settings, config_file, policy)
     for file in _read_index(_find_index(settings, config_file)):
-        if file.parent == own_folder:
+        if file == own_file:
             continue
         with suppress(SnapshotError):
             completed = _complete(facts, read_snapshot(file), accepts_loss=False)
@@ -111,6 +110,11 @@ def recall_other_data(facts: FactSet, settings: Settings, config_file: Path) -> 
 
 def _name_cluster(settings: Settings) -> str:
     return next(iter(settings.cluster_names), "cluster")
+
+
+def _find_file(settings: Settings, config_file: Path, policy: Policy) -> Path:
+    folder = policy.last_data or find_preview_data(config_file, settings.sources)
+    return folder / f"{_name_cluster(settings)}.json"
 
 
 def _find_index(settings: Settings, config_file: Path) -> Path:
