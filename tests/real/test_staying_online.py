@@ -112,7 +112,8 @@ def test_files_of_another_cluster_are_refused_before_the_first_write(site):
     assert "is the history of another cluster" in site.refuse("snapshot", "--accept-loss")
 
 
-def test_the_snapshot_of_another_cluster_is_no_fallback(site, sources, proxy):
+def test_the_snapshot_of_another_cluster_is_no_fallback(site, sources, proxy, monkeypatch):
+    monkeypatch.setenv("CI", "true")  # on the owner's computer, the last data would stand in
     site.succeed("snapshot")
     move_to_another_cluster(site, "snapshot.json")
     site.configure(sources=sources, snapshot="snapshot.json")
