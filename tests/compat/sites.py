@@ -18,6 +18,7 @@ SNAPSHOTS = {
     "1.4.0": FOLDER / "1.4.0/source/snapshot.json",
     "1.5.0": FOLDER / "1.5.0/source/snapshot.json",
     "1.6.0": FOLDER / "1.6.0/source/snapshot.json",
+    "1.7.0": FOLDER / "1.7.0/source/snapshot.json",
 }
 RELEASES = {name: yaml.load((FOLDER / name / "interface.yml").read_bytes(), yaml.CSafeLoader) for name in SNAPSHOTS}
 ALIAS_KEY = "fixture-key-not-a-secret-0123456789abcdef"

@@ -46,6 +46,7 @@ CORRECTED = {
     "1.4.0": {},
     "1.5.0": {},
     "1.6.0": {},
+    "1.7.0": {},
 }
 """Measures that a release got wrong, and why."""
 NOT_READ = {"projects.description", "history.applications.last.author"}

@@ -1,4 +1,4 @@
-"""What the README of 1.6.0's site promises still holds."""
+"""What the READMEs of the released sites promise still holds."""
 
 import re
 
@@ -10,11 +10,17 @@ from tests.deploy.rendered import CHART, NAME, workloads_of
 from tests.real.servers import helm
 
 pytestmark = pytest.mark.xdist_group("promises")
+PRIVATE_FILES = {"1.6.0": 6, "1.7.0": 10}
+
+
+@pytest.fixture(scope="module", params=PRIVATE_FILES)
+def release(request):
+    return request.param
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
-    folder = copy_site("1.6.0", tmp_path_factory.mktemp("released"))
+def site(release, tmp_path_factory):
+    folder = copy_site(release, tmp_path_factory.mktemp("released"))
     result = run("build", "-C", folder)
     assert result.exit_code == 0, result.output
     return folder / "site"
@@ -25,8 +31,8 @@ def find_files(folder, text):
 
 
 @pytest.mark.slow
-def test_private_files_stay_out_of_the_public_site(site):
-    assert len(find_files(site.parent / "docs", b"ONLYPRIVATE")) == 6
+def test_private_files_stay_out_of_the_public_site(release, site):
+    assert len(find_files(site.parent / "docs", b"ONLYPRIVATE")) == PRIVATE_FILES[release]
     assert find_files(site, b"ONLYPRIVATE") == []
     assert (site / "household/guests/index.html").is_file()
 
@@ -45,15 +51,15 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
 
 
 @pytest.mark.slow
-def test_the_lists_in_the_readme_are_up_to_date(tmp_path):
-    result = run("readme", "--check", "-C", copy_site("1.6.0", tmp_path))
+def test_the_lists_in_the_readme_are_up_to_date(release, tmp_path):
+    result = run("readme", "--check", "-C", copy_site(release, tmp_path))
     assert result.exit_code == 0, result.output
     assert "2 regions up to date" in result.output
 
 
 @pytest.mark.parametrize(("file", "replicas"), [("values.yaml", 2), ("private/values.yaml", 1)])
-def test_the_chart_takes_the_released_values(file, replicas):
-    values = yaml.safe_load((FOLDER / "1.6.0/source/deploy" / file).read_bytes())
+def test_the_chart_takes_the_released_values(release, file, replicas):
+    values = yaml.safe_load((FOLDER / release / "source/deploy" / file).read_bytes())
     manifests = yaml.safe_load_all(helm.template(CHART, values, name=NAME, namespace=NAME))
     (workload,) = workloads_of(list(filter(None, manifests)))
     assert workload["spec"]["replicas"] == replicas
