@@ -43,12 +43,14 @@ CORRECTED = {
         "traffic.requests": "it was rounded to three digits, which could cross a target",
         "backups.recovery_point": "it left out volumes without a backup",
     },
-    "1.4.0": {},
+    "1.4.0": {"traffic.success_rate": "1.5.0 corrected its estimate of the requests that an outage kept from arriving"},
     "1.5.0": {},
     "1.6.0": {},
     "1.7.0": {},
 }
 """Measures that a release got wrong, and why."""
+SIX_DECIMALS = ("0.1.0", "1.0.0")
+"""Their numbers were rounded when they were recorded."""
 NOT_READ = {"projects.description", "history.applications.last.author"}
 """Private texts that only 0.1.0 read."""
 each_release = pytest.mark.parametrize("release", RELEASES)
@@ -87,10 +89,12 @@ def test_every_field_of_the_facts_exists(release):
 def test_an_old_snapshot_keeps_its_numbers(release):
     """If a new kind takes one away, count with `Reading.if_recorded`. If it was wrong, add it to CORRECTED."""
     measured = measure_all(read_snapshot(SNAPSHOTS[release]))
+    rounding = {"abs": 5e-7} if release in SIX_DECIMALS else {"rel": 2e-9}
     changed = {}
     for name, before in RELEASES[release]["measures"].items():
         now = measured[name].value
-        if before is not None and name not in CORRECTED[release] and now != pytest.approx(before, abs=0.001):
+        expected = pytest.approx(before, **rounding) if isinstance(before, float) else before
+        if before is not None and name not in CORRECTED[release] and now != expected:
             changed[name] = f"{before} → {now}"
     assert changed == {}
 

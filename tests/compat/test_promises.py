@@ -38,6 +38,7 @@ def test_private_files_stay_out_of_the_public_site(release, site):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("release", ["1.6.0"], indirect=True)
 def test_links_lists_notes_and_the_introduction_are_shown(site):
     reference = (site / "reference/index.html").read_text("utf-8")
     links = re.findall(r'<a href="../applications/homelab-jellyfin/">([a-z ]+)</a>', reference)
@@ -51,15 +52,25 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("release", ["1.7.0"], indirect=True)
+def test_real_names_lead_to_aliases_and_published_files_stay(site):
+    page = (site / "names/index.html").read_text("utf-8")
+    assert re.search(r'<a href="../applications/[^"]+">an aliased application</a>', page)
+    assert "A link to a hidden one is only text" in page
+    assert (site / "shelf/front.svg").is_file()
+    assert (site / "shelf/parts.csv").is_file()
+
+
+@pytest.mark.slow
 def test_the_lists_in_the_readme_are_up_to_date(release, tmp_path):
     result = run("readme", "--check", "-C", copy_site(release, tmp_path))
     assert result.exit_code == 0, result.output
     assert "2 regions up to date" in result.output
 
 
-@pytest.mark.parametrize(("file", "replicas"), [("values.yaml", 2), ("private/values.yaml", 1)])
-def test_the_chart_takes_the_released_values(release, file, replicas):
+@pytest.mark.parametrize("file", ["values.yaml", "private/values.yaml"])
+def test_the_chart_takes_the_released_values(release, file):
     values = yaml.safe_load((FOLDER / release / "source/deploy" / file).read_bytes())
     manifests = yaml.safe_load_all(helm.template(CHART, values, name=NAME, namespace=NAME))
     (workload,) = workloads_of(list(filter(None, manifests)))
-    assert workload["spec"]["replicas"] == replicas
+    assert workload["spec"]["replicas"] == values["replicaCount"]

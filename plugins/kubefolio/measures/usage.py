@@ -11,6 +11,7 @@ from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point, Query, QueryResult
+from kubefolio.facts.migrations.queries import WITHOUT_NODE_TOTALS
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
 from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
@@ -21,12 +22,11 @@ _CAPACITIES = {"cpu": "cpu_cores", "memory": "memory_bytes"}
 def find_node_total(facts: FactSet, query: Query) -> NodeTotal | None:
     """Return what a query like `cluster.cpu` is about, as the sum of the nodes' values.
 
-    It's None where the query's own answer counts: for an owner's query, an older snapshot, or nodes that weren't read.
+    It's None where the query's own answer counts: for an owner's query, a snapshot before 1.5.0, or unread nodes.
     """
     resource = query.id.removeprefix("cluster.")
-    of_nodes = BY_ID[f"node.{resource}"]
-    result = answer(facts, of_nodes)
-    if query != BY_ID[query.id] or isinstance(result, Missing) or result.digest != of_nodes.digest:
+    result = answer(facts, BY_ID[f"node.{resource}"])
+    if query != BY_ID[query.id] or isinstance(result, Missing) or result.query_digest in WITHOUT_NODE_TOTALS:
         return None
     return add_up_nodes(facts, read_present(facts, result), _read_sizes(facts, resource))
 

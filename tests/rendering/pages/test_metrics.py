@@ -208,7 +208,7 @@ def test_old_series_are_not_current_usage():
 @pytest.mark.parametrize("hosts", [("ash", "elm", "nas"), ("one", "two")])
 def test_machines_of_an_older_snapshot_that_may_not_be_nodes_give_no_total_of_the_cluster(hosts):
     facts = with_exporters(CLUSTER, dict.fromkeys(hosts, 0))
-    older = [replace(result, digest=BY_ID[result.id].replaces[-1]) for result in facts.queries.known]
+    older = [replace(result, digest=BY_ID[result.id].replaces[0]) for result in facts.queries.known]
     page = show(replace(facts, queries=replace(facts.queries, value=tuple(older))))
     assert read_texts(page, "h1") == ["Metrics"]
     assert read_texts(page, TOTALS) == ["40% of capacity"] * 3

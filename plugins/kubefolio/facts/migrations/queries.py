@@ -34,3 +34,11 @@ EARLIER_DIGESTS = {
     "node.memory_average": ("e0ff0d0aaeae",),
 }
 """By the name of a query. When you change one that was released, add its digest here."""
+
+WITHOUT_NODE_TOTALS = frozenset(
+    {"7225671f2177", "3a40108d0470", "e5e578beedde", "aa15f61ea2b4", "1071230d0119", "88b7bccb471b", "4a1b73954ac3"}
+)
+"""The queries about nodes before 1.5.0. Their answers can include other machines, so they aren't added up."""
+
+WITHOUT_SIDECARS = frozenset({"5cb40a8f79cc", "44594a2e71c9"})
+"""The queries for the cluster's restarts before 1.6.0. They count fewer containers than the pods' status does."""

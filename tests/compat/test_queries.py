@@ -1,0 +1,49 @@
+"""An old snapshot keeps its numbers and charts when a query changes."""
+
+import re
+import runpy
+
+import pytest
+
+from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.measures import CATALOGUE
+from kubefolio.measures.exporters import EXPORTERS
+from tests.comparisons import CASES
+from tests.compat.sites import SNAPSHOTS
+from tests.rendering.pages.test_metrics import show
+
+CORRECTED_LINES = {
+    "d7011e83": {"traffic.requests", "backups.recovery_point@vaultwarden", "traffic.success_rate"},
+    "992b242e": {"traffic.success_rate"},
+}
+
+
+@pytest.mark.parametrize("release", SNAPSHOTS)
+def test_every_stored_answer_still_counts(release):
+    only_for_advice = {exporter.query.id for exporter in EXPORTERS}
+    lost = {}
+    for result in read_snapshot(SNAPSHOTS[release]).queries.known:
+        query = CATALOGUE.by_id.get(result.id)
+        if query and query.id not in only_for_advice and result.query_digest not in (query.digest, *query.replaces):
+            lost[result.id] = result.query_digest
+    assert lost == {}, "add them to EARLIER_DIGESTS"
+
+
+@pytest.mark.parametrize("release", ["1.5.0", "1.6.0", "1.7.0"])
+def test_the_charts_of_the_cluster_stay_in_cores_and_bytes(release):
+    page = show(read_snapshot(SNAPSHOTS[release]))
+    assert re.findall(r'data-unit="([^"]+)"', page)[:2] == ["CPU", "GiB"]
+
+
+@pytest.mark.comparison
+@pytest.mark.parametrize(
+    "script", sorted(CASES.parent.glob("releases/*/use_api.py")), ids=lambda path: path.parent.name
+)
+def test_a_script_prints_what_it_printed_with_its_release(script, monkeypatch, capsys):
+    monkeypatch.chdir(script.parent)
+    runpy.run_path(script.name)
+    lines = zip(
+        script.with_suffix(".txt").read_text("utf-8").splitlines(), capsys.readouterr().out.splitlines(), strict=True
+    )
+    changed = {before.partition(":")[0] for before, now in lines if before != now}
+    assert changed == CORRECTED_LINES.get(script.parent.name, set())
