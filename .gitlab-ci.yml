@@ -45,7 +45,7 @@ newest:
     - apt-get update -qq && apt-get install -qq --yes --no-install-recommends make git openssl >/dev/null
   script:
     - make newest
-    - make "$STAGE"
+    - make "$STAGE" KUBEFOLIO_REQUIRE_SERVERS=1
 
 # Other engines than MkDocs: a failure is seen, and stops nothing.
 engines:

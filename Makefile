@@ -58,7 +58,7 @@ test: .venv/test basic-servers ## run the short tests of every package, and the 
 	$(PYTEST) -n logical $(OWN_TESTS)
 
 test-all: ## run all that a change must pass: checks, test, test-slow and test-servers
-	CI=$(CI) .ci/run
+	KUBEFOLIO_REQUIRE_SERVERS=$(KUBEFOLIO_REQUIRE_SERVERS) .ci/run
 
 test-slow: .venv/test basic-servers ## run the longer tests that need no server, such as most builds of a site
 	$(PYTEST) -n logical $(OWN_TESTS)
@@ -83,14 +83,24 @@ programs: .venv/test ## download Kubernetes, Helm, Argo CD, Traefik and the othe
 
 checks: lint build lint-deploy ## run all checks that aren't tests: lint, a strict build and lint-deploy
 
-lint: .venv/test ## check format, lint, types and import rules
+# Each is a target, so that make --keep-going shows the findings of all.
+.PHONY: lint-format lint-code lint-types lint-imports
+lint: lint-format lint-code lint-types lint-imports ## check format, lint, types and import rules
+
+lint-format: .venv/test
 	$(BIN)/ruff format --check .
+
+lint-code: .venv/test
 	$(BIN)/ruff check .
+
+lint-types: .venv/test
 	$(BIN)/mypy
+
+lint-imports: .venv/test
 	$(BIN)/lint-imports
 
-lint-deploy: ## check image, pipelines and manifests with hadolint, zizmor, actionlint and checkov, if they changed
-	+@tools/lint-deploy
+lint-deploy: programs .venv/deploy ## check image, pipelines and manifests with hadolint, zizmor, actionlint and checkov
+	@tools/lint-deploy
 
 engines: .venv/test ## build the site with ProperDocs and Zensical as well, and compare
 	$(BIN)/python -m pytest -m nightly tests/engines/test_engines.py tests/engines/test_rules.py

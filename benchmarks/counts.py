@@ -37,7 +37,8 @@ def hash_lock() -> str:
 
 def list_differences(python: str) -> list[str]:
     """Return how this environment differs from one with that Python and the locked dependencies."""
-    running = f"{platform.python_implementation()} {platform.python_version()} on {platform.system()}"
+    major, minor, _ = platform.python_version_tuple()  # patch releases differ by about 0.1%
+    running = f"{platform.python_implementation()} {major}.{minor} on {platform.system()}"
     if running != python:
         return [f"the counts are for {python}, and this is {running}"]
     installed = {canonicalize_name(package.name): package.version for package in distributions()}

@@ -14,7 +14,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from kubefolio.core.files import cache_folder
 from tests.comparisons import CASES
 from tests.installing import build_wheel, install_with_pip
-from tests.real.servers.errors import ServerNotFound
+from tests.real.servers.errors import ServerNotFound, are_servers_required
 from tests.real.servers.pinned import CACHE
 
 hypothesis.settings.load_profile("ci")  # the same examples in every run
@@ -47,7 +47,9 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 def pytest_configure() -> None:
-    """Collect garbage as seldom as the command does."""
+    """Show the product its owner's computer, also in CI or a pod. Collect garbage as seldom as the command does."""
+    for name in ("CI", "TF_BUILD", "BUILD_NUMBER", "KUBERNETES_SERVICE_HOST"):
+        os.environ.pop(name, None)
     gc.set_threshold(100_000, 50, 100)
 
 
@@ -82,11 +84,11 @@ def pytest_runtest_setup_without_program() -> Iterator[None]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call() -> Iterator[None]:
-    """Skip a test that calls a program which isn't installed, except with `CI=true`."""
+    """Skip a test that calls a program which isn't installed, unless servers are required."""
     try:
         return (yield)
     except ServerNotFound as missing:
-        if os.environ.get("CI") == "true":
+        if are_servers_required():
             raise
         pytest.skip(str(missing))
 
@@ -104,7 +106,6 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setenv("UV_CACHE_DIR", os.environ.get("UV_CACHE_DIR", str(CACHE.with_name("uv"))))
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("owner")))
-        patch.delenv("KUBERNETES_SERVICE_HOST", raising=False)  # on a runner in a pod, its cluster would be read
         patch.setenv("GOGC", "400")  # Prometheus, Helm and kubectl spend memory instead of collecting garbage
         yield
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 import subprocess
-import sys
 from pathlib import Path
 from textwrap import dedent
 from typing import Any, NamedTuple
@@ -22,6 +21,7 @@ from kubefolio.measures import CATALOGUE, load_catalogue, measure_on_demand
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import read_decisions
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 
 ROOT = Path(__file__).parents[1]
 GUIDE = ROOT / "guide/docs"
@@ -126,7 +126,7 @@ def test_example_pages_build_strictly(tmp_path: Path) -> None:
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, "utf-8")
-    command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
+    command = [*forked("mkdocs"), "build", "--strict"]
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-2000:]
     assert "kube-proxy" in (tmp_path / "site/projects/cluster/index.html").read_text("utf-8")

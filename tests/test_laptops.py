@@ -117,7 +117,7 @@ def on_windows(tmp_path_factory, monkeypatch):
 @pytest.mark.slow
 def test_a_site_that_git_gave_crlf_is_built_and_examined_without_links(tmp_path, monkeypatch, on_windows):
     monkeypatch.chdir(tmp_path)
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     assert "✓" in on_windows("init", "-y", "site", "--name=Łucja", f"--from={SMALL['snapshot']}")
     monkeypatch.chdir("site")
     assert "✗ " in on_windows("build", "--from=missing.json")  # on stderr
@@ -133,7 +133,7 @@ def test_a_site_that_git_gave_crlf_is_built_and_examined_without_links(tmp_path,
 @pytest.mark.slow
 def test_without_links_zensical_includes_files_beside_the_pages(tmp_path, on_windows):
     site = SmallSite(tmp_path, "zensical")
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "markdown_extensions: [pymdownx.snippets]\n")
     site.write("docs/index.md", '# Home\n\n--8<-- "README.md"\n\n--8<-- "notes/more.md"\n')
     site.write("README.md", "From the README\n")

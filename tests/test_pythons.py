@@ -87,12 +87,19 @@ def test_the_sums_of_an_expression_are_rounded_once(function, value):
     assert evaluate(read_example()) == value
 
 
-def install_on_system_python(wheel, environment):
-    """Return the Python of a new environment, which has Debian's Python with kubefolio."""
-    system = find_program("/usr/bin/python3")
-    if subprocess.run([system, "-c", "import tomllib"], capture_output=True, check=False).returncode:
-        pytest.skip(f"{system} is older than 3.11")
-    run(*UV, "venv", "--python", system, environment)
+def find_other_python():
+    """Return Debian's Python, or if that runs the tests, the one on the PATH."""
+    describe = "import sys, tomllib; print(sys.version)"
+    for python in (find_program("/usr/bin/python3"), find_program("python3")):
+        version = subprocess.run([python, "-c", describe], capture_output=True, text=True, check=False).stdout
+        if version.strip() not in ("", sys.version):
+            return python
+    return pytest.skip("there's no second Python of 3.11 or later")
+
+
+def install_on_other_python(wheel, environment):
+    """Return the Python of a new environment, which has another Python with kubefolio."""
+    run(*UV, "venv", "--python", find_other_python(), environment)
     run(*UV, "pip", "install", "--python", environment, "--require-hashes", "-r", ROOT / "requirements/site.txt")
     run(*UV, "pip", "install", "--python", environment, "--no-deps", wheel)
     return environment / "bin/python"
@@ -109,13 +116,13 @@ def build_site(python, folder):
 
 
 @pytest.mark.slow
-def test_debians_python_builds_the_same_bytes(wheel, tmp_path):
-    debians = build_site(install_on_system_python(wheel, tmp_path / "venv"), tmp_path / "debians")
+def test_another_python_builds_the_same_bytes(wheel, tmp_path):
+    theirs = build_site(install_on_other_python(wheel, tmp_path / "venv"), tmp_path / "theirs")
     ours = build_site(sys.executable, tmp_path / "ours")
-    assert [name for name in sorted(debians | ours) if debians.get(name) != ours.get(name)] == []
+    assert [name for name in sorted(theirs | ours) if theirs.get(name) != ours.get(name)] == []
     assert gzip.decompress(ours["sitemap.xml.gz"]) == ours["sitemap.xml"]
-    notes = debians["projects/notes/index.html"]
+    notes = theirs["projects/notes/index.html"]
     assert b"thunderstorms" in notes
     assert b"TODO" not in notes
-    assert b"Private application 1" in debians["applications/index.html"]
-    assert not re.search(rb'href="[^"]*Private application', debians["applications/index.html"])
+    assert b"Private application 1" in theirs["applications/index.html"]
+    assert not re.search(rb'href="[^"]*Private application', theirs["applications/index.html"])

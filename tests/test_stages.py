@@ -85,5 +85,19 @@ def test_the_pipelines_have_a_job_for_each_stage_of_ci_run():
 
 def test_the_pipelines_use_the_python_for_which_calls_are_counted():
     version = json.loads(RECORD.read_text())["python"].split()[1]
-    assert f"/python:{version}-" in read_jobs(".github/workflows/test.yml")["test"]["container"]["image"]
-    assert f"/python:{version}-" in read_jobs(".gitlab-ci.yml")["test"]["image"]
+    assert f"/python:{version}." in read_jobs(".github/workflows/test.yml")["test"]["container"]["image"]
+    assert f"/python:{version}." in read_jobs(".gitlab-ci.yml")["test"]["image"]
+
+
+@pytest.mark.parametrize(("broken", "code"), [("", 0), ("checks test-slow", 1)])
+def test_one_run_ends_with_the_failures_and_the_times_of_all_stages(tmp_path, broken, code):
+    shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
+    (tmp_path / "Makefile").write_text(
+        ".venv/test:\nchecks test test-slow test-servers:\n\t@echo 1.50s call $@.py::test_long\n"
+        f"\t@$(if $(filter $@,{broken}),echo FAILED $@.py::test_bad; false)\n"
+    )
+    done = subprocess.run([tmp_path / ".ci/run"], capture_output=True, text=True, check=False)
+    summary = done.stdout.partition("The slowest tests:")[2]
+    assert done.returncode == code
+    assert summary.count("::test_long") == len(re.findall(r" in \d+ s\n", summary)) == 4
+    assert re.findall(r"FAILED (\S+)\.py", summary) == re.findall(r"(\S+) +FAILED in", summary) == broken.split()

@@ -29,7 +29,7 @@ jobs:
       # The checkout belongs to the runner's user, not to the container's.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: make newest
-      - run: make "$STAGE"
+      - run: make "$STAGE" KUBEFOLIO_REQUIRE_SERVERS=1
         env:
           STAGE: ${{ matrix.stage }}
 
@@ -51,7 +51,7 @@ jobs:
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: ${{ matrix.python }}
-      - run: make "$STAGE" CI=
+      - run: make "$STAGE"
         env:
           STAGE: ${{ matrix.stage }}
       - if: matrix.stage == 'test'
@@ -88,7 +88,7 @@ jobs:
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
-      - run: tests/isolated/enter .venv/bin/python -m pytest -m nightly tests/isolated
+      - run: KUBEFOLIO_REQUIRE_SERVERS=1 tests/isolated/enter .venv/bin/python -m pytest -m nightly tests/isolated
 
   # Real containers on cgroup v2. The runner has kind and buildah. This job hasn't run yet.
   node:

@@ -49,7 +49,7 @@ jobs:
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
-      - run: tests/isolated/enter .venv/bin/python -m pytest tests/isolated
+      - run: KUBEFOLIO_REQUIRE_SERVERS=1 tests/isolated/enter .venv/bin/python -m pytest tests/isolated
 
   # pip installs the wheel, then try, init, serve and build. Untested: this job hasn't run on either system yet.
   laptop:

@@ -74,7 +74,7 @@ def test_thresholds_and_settled_rows_are_left_alone():
 @pytest.mark.slow
 def test_accepted_rows_are_linked_and_then_checked(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     rows = "| Deployment frequency | Daily | Often |\n| Last restore | Monthly | May |\n| Accuracy | > 95% | 99% |\n"
     site.write("docs/index.md", f"# GitOps\n\n{HEAD}{rows}")
     listed = " ".join(site.succeed("check", "--suggest").split())
@@ -91,7 +91,7 @@ def test_accepted_rows_are_linked_and_then_checked(tmp_path):
 
 def write_chat_page(tmp_path, title, **options):
     site = SmallSite(tmp_path)
-    site.configure(**options)
+    site.configure(snapshot=None, **options)
     site.write("docs/index.md", f"# {title}\n\n{HEAD}| Response time | < 3s | 2.8s |\n")
     return site
 

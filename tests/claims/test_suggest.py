@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import pty
 import subprocess
-import sys
 
 import pytest
 import yaml
@@ -16,6 +15,7 @@ from kubefolio.claims.ledger import Claim, Place
 from kubefolio.core.errors import LedgerError
 from kubefolio.scaffold.claims import plan_claims, plan_links
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 
 PAGE = """\ufeff# Home
 
@@ -39,7 +39,7 @@ OLD = "{id: old, says: a, stated: b}"
 def answer(site, keys):
     ours, theirs = pty.openpty()
     os.write(ours, keys.encode())
-    command = [sys.executable, "-m", "kubefolio", "check", "--suggest"]
+    command = [*forked("kubefolio"), "check", "--suggest"]
     subprocess.run(command, cwd=site.folder, stdin=theirs, stdout=theirs, check=False, timeout=120)
     os.close(ours)
     os.close(theirs)
@@ -48,7 +48,7 @@ def answer(site, keys):
 @pytest.mark.slow
 def test_accepted_proposals_are_written_and_the_site_builds(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure()
+    site.configure(snapshot=None)
     site.write("docs/index.md", PAGE.replace("\n", "\r\n"))
     answer(site, "y\ny\n\nyes\ny\ny\n")
     assert (tmp_path / "docs/index.md").read_bytes().decode() == LINKED.replace("\n", "\r\n")

@@ -4,7 +4,6 @@ import os
 import pty
 import signal
 import subprocess
-import sys
 
 import pytest
 import urllib3
@@ -17,6 +16,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
+from tests.forking import forked
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, LAN_ONLY, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
 from tests.real.servers.ports import free_port
@@ -153,7 +153,7 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
         return urllib3.request("GET", f"http://127.0.0.1:{port}/", timeout=100).data.decode()
 
     terminal, theirs = pty.openpty()
-    command = [sys.executable, "-m", "kubefolio", "try", "home.json", f"--port={port}"]
+    command = [*forked("kubefolio"), "try", "home.json", f"--port={port}"]
     with subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs) as child:
         os.close(theirs)
         try:

@@ -7,7 +7,6 @@ import pty
 import re
 import select
 import subprocess
-import sys
 from pathlib import Path
 
 import msgspec
@@ -23,6 +22,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import read_decisions
 from kubefolio.scaffold.starter import Answers, build_starter
 from kubefolio.scaffold.team import without_person
+from tests.forking import forked
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
 from tests.privacy import public
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, replication
@@ -57,7 +57,7 @@ def type_in(*keys: str, terminal: str = "xterm") -> str:
     """Run it in a terminal, type each key when it waits for input, and return the output."""
     ours, theirs = pty.openpty()
     environment = {**os.environ, "TERM": terminal, "COLUMNS": "100", "LINES": "30"}
-    command = [sys.executable, "-m", "kubefolio", "review"]
+    command = [*forked("kubefolio"), "review"]
     with subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs, env=environment) as child:
         os.close(theirs)
         shown, waiting, after = "", list(keys), 0

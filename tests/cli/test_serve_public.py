@@ -2,7 +2,6 @@
 
 import re
 import subprocess
-import sys
 import time
 from contextlib import contextmanager
 from functools import partial
@@ -11,6 +10,7 @@ import pytest
 import urllib3
 
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 
 pytestmark = pytest.mark.real
 
@@ -22,7 +22,7 @@ def read_page(url):
 @contextmanager
 def serving_checks(site, *options):
     """Yield a function that returns the Checks page."""
-    command = [sys.executable, "-m", "kubefolio", "serve", "--port=0", "-C", site.folder, *options]
+    command = [*forked("kubefolio"), "serve", "--port=0", "-C", site.folder, *options]
     with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True) as server:
         try:
             address = next(filter(None, (re.search(r"Open (http://\S+)", line) for line in server.stdout)))[1]
@@ -34,7 +34,7 @@ def serving_checks(site, *options):
 @pytest.fixture
 def site(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small(only=["checks"])
+    site.configure(only=["checks"])
     site.write("public.yml", "audit: hide\n")
     return site
 

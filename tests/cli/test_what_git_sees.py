@@ -57,7 +57,7 @@ def watch(tmp_path):
 def write_own_site(folder, engine="mkdocs", **options):
     """Write a site with code of its own, and without a `.gitignore`."""
     site = SmallSite(folder, engine)
-    site.configure_small(hooks=["hooks/own.py"], **options)
+    site.configure(hooks=["hooks/own.py"], **options)
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
     site.write("hooks/own.py", "import helper\n" * (engine == "mkdocs"))
     site.write("hooks/helper.py", "")

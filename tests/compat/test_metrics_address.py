@@ -15,7 +15,7 @@ from tests.scenarios.small_example import SMALL, write_small_example
 def test_the_owners_page_wins_and_reliability_keeps_the_charts(tmp_path, engine, path):
     site = SmallSite(tmp_path, engine)
     site.configure(**SMALL, only=["metrics", "reliability"])
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     site.write(f"docs/{path}", "# My dashboards\n")
     site.succeed("build")
     assert "My dashboards" in site.read("site/metrics/index.html")
@@ -26,7 +26,7 @@ def test_the_owners_page_wins_and_reliability_keeps_the_charts(tmp_path, engine,
 def test_an_old_nav_builds_with_an_old_choice_of_pages(tmp_path):
     site = SmallSite(tmp_path, "mkdocs")
     site.configure(**SMALL, only=["reliability"], redirects=True)
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     config = yaml.safe_load(site.read("mkdocs.yml")) | {"strict": True, "nav": ["index.md", "metrics/index.md"]}
     site.write("mkdocs.yml", yaml.safe_dump(config))
     site.succeed("build")
@@ -44,7 +44,7 @@ def test_an_old_nav_and_old_anchors_build_strictly_with_the_metrics_page(tmp_pat
     anchors = ("metrics", "cluster", "availability", "applications", "nodes", "volumes", "traffic", "more")
     site = SmallSite(tmp_path, engine)
     site.configure(**SMALL, only=["metrics", "reliability"], redirects=True)
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     site.write("docs/index.md", "# Home\n\n" + " ".join(f"[a](metrics/index.md#{anchor})" for anchor in anchors))
     settings = {"strict": True, "nav": ["index.md", "metrics/index.md"], "validation": {"anchors": "warn"}}
     site.write("mkdocs.yml", yaml.safe_dump(yaml.safe_load(site.read("mkdocs.yml")) | settings))

@@ -39,7 +39,7 @@ def build_bilingual(folder: Path, engine: str, blog: dict[str, object], **option
     config = {"site_name": "Ana", "site_url": URL, "theme": {"name": "material", "font": False}, "plugins": plugins}
     site.write("mkdocs.yml", yaml.safe_dump(config))
     site.write("mkdocs.es.yml", "INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
-    write_small_example(folder)
+    write_small_example(folder, with_metrics=True)
     for path, text in PAGES.items():
         site.write(f"docs/{path}", text)
     site.succeed("build")

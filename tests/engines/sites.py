@@ -34,7 +34,14 @@ class SmallSite:
     engine: str = "mkdocs"
 
     def configure(self, *, hooks=(), exempt=(), **options) -> None:
-        """Write a home page, and `mkdocs.yml` with these options of kubefolio."""
+        """Write a home page, and `mkdocs.yml` with these options of kubefolio.
+
+        Without a source, the site shows the small example. With `snapshot=None`, it shows the whole one.
+        """
+        if not options.keys() & {"snapshot", "sources", "clusters"}:
+            options |= SMALL
+            self.folder.mkdir(parents=True, exist_ok=True)
+            write_small_example(self.folder)
         config = {
             "site_name": "Small",
             "site_url": "https://small.example.org/",
@@ -47,11 +54,6 @@ class SmallSite:
         }
         self.write("mkdocs.yml", yaml.safe_dump(config))
         self.write("docs/index.md", "# Home\n")
-
-    def configure_small(self, **options) -> None:
-        """Do the same for the small example, which is quicker to read than the whole."""
-        self.configure(**SMALL, **options)
-        write_small_example(self.folder)
 
     def write(self, path: str, text: str) -> None:
         """Write one of the owner's files."""

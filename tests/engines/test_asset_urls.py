@@ -32,7 +32,7 @@ def hash_file(file):
 @pytest.mark.parametrize("engine", ENGINES)
 def test_pages_ask_for_the_version_that_is_published(tmp_path, engine, options):
     owner = SmallSite(tmp_path, engine)
-    owner.configure_small(**options)
+    owner.configure(**options)
     owner.succeed("build")
     prefix = options.get("prefix", "")
     for page in ("index.html", "404.html", f"{prefix}data/index.html"):
@@ -45,7 +45,7 @@ def test_pages_ask_for_the_version_that_is_published(tmp_path, engine, options):
 @pytest.mark.slow
 def test_nginx_gets_hashed_names_instead(tmp_path):
     owner = SmallSite(tmp_path)
-    owner.configure_small()
+    owner.configure()
     owner.succeed("build", "--into", str(tmp_path / "www"))
     site = tmp_path / "www/current/site"
     loaded = list_loaded(site, "data/index.html")

@@ -41,7 +41,7 @@ def test_an_allowed_source_stands_next_to_nothing_that_cancels_it():
 @pytest.mark.slow
 def test_a_build_for_nginx_names_the_page_and_keeps_what_the_chart_allows(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("docs/show.md", f'# Show\n\n![Badge]({OTHER}/a.svg)\n\n<p style="color: red">Text</p>')
     site.write("kubefolio-deploy/values.yaml", f"contentSecurityPolicy: {{img-src: ['{OTHER}']}}")
     output = site.succeed("build", "--into=www")
@@ -53,12 +53,12 @@ def test_a_build_for_nginx_names_the_page_and_keeps_what_the_chart_allows(tmp_pa
 @pytest.mark.slow
 def test_a_private_host_in_the_option_stops_the_build(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small(content_security_policy={"frame-src": ["https://192.168.7.31"]})
+    site.configure(content_security_policy={"frame-src": ["https://192.168.7.31"]})
     assert "mkdocs.yml" in site.refuse("build")
 
 
 @pytest.mark.parametrize("option", [{"images": [OTHER]}, {"img-src": ['a"><b']}, {"style-src": ["unsafe-inline"]}])
 def test_a_mistake_in_the_option_is_named(tmp_path, option):
     site = SmallSite(tmp_path)
-    site.configure_small(content_security_policy=option)
+    site.configure(content_security_policy=option)
     assert "must be" in site.refuse("build", code=2)

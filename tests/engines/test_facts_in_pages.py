@@ -43,7 +43,7 @@ def on_post_build(config):
 
 def write_site(folder, engine, kernel=ODD):
     site = SmallSite(folder, engine)
-    site.configure_small(look=False, prefix="cluster/", only=["applications"])
+    site.configure(look=False, prefix="cluster/", only=["applications"])
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["plugins"][:0] = ["search", {"macros": {"on_undefined": "strict", "on_error_fail": True}}]
     config["markdown_extensions"] = ["tables", "toc", "pymdownx.superfences"]

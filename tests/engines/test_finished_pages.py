@@ -61,7 +61,7 @@ def test_no_link_leads_to_a_list_or_an_anchor_that_the_site_leaves_out(tmp_path,
 
 def test_evidence_is_in_the_order_of_the_owners_page(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     rows = {"Some nodes": "> 0", "Many nodes": "> 900", "A node": "> 0", "All the nodes": "> 800"}
     table = "".join(f"| {title} | {target} | [3](result:nodes.total) |\n" for title, target in rows.items())
     site.write("docs/index.md", f"# Home\n\n| What | Target | Result |\n|---|---|---|\n{table}")
@@ -72,7 +72,7 @@ def test_evidence_is_in_the_order_of_the_owners_page(tmp_path):
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_a_large_portrait_is_scaled_down_and_stays_upright(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
-    site.configure_small(portfolio={"name": "Ana", "photo": {"file": "me.jpg", "alt": "Ana"}})
+    site.configure(portfolio={"name": "Ana", "photo": {"file": "me.jpg", "alt": "Ana"}})
     exif = Image.Exif()
     exif[ORIENTATION] = ON_ITS_SIDE
     for name in ("me.jpg", "rack.jpg"):

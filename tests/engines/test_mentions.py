@@ -49,9 +49,9 @@ See {{ portfolio("map") }} for more.
 """
 
 
-def write_site(folder, engine, page, plugins=(), *, configure=SmallSite.configure_small):
+def write_site(folder, engine, page, plugins=(), **options):
     site = SmallSite(folder, engine)
-    configure(site, look=False, prefix="cluster/")
+    site.configure(look=False, prefix="cluster/", **options)
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["plugins"][:0] = plugins
     config["markdown_extensions"] = ["attr_list", "smarty", "md_in_html"]
@@ -67,7 +67,7 @@ def write_site(folder, engine, page, plugins=(), *, configure=SmallSite.configur
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 @pytest.mark.parametrize("plugins", [[], ["macros"]], ids=["plain", "macros"])
 def test_claims_are_checked_in_cards_tables_and_headings(tmp_path, engine, plugins):
-    site = write_site(tmp_path, engine, PAGE, plugins, configure=SmallSite.configure)
+    site = write_site(tmp_path, engine, PAGE, plugins, snapshot=None)
     assert "claim 'loss' failed" in site.succeed("build", "--strict")
     page = BeautifulSoup(site.read("site/a/index.html"), "html.parser")
     assert len(page.select(".kf-claim--bad > .kf-tip")) == 6
@@ -94,7 +94,7 @@ def test_source_text_stops_the_build_with_its_line(tmp_path, engine):
 
 @pytest.mark.slow
 def test_a_notice_stays_out_of_the_owners_layout(tmp_path):
-    site = write_site(tmp_path, "mkdocs", '<div class="hero"><h1>Me</h1>[99.9% up](claim:up)</div>')
+    site = write_site(tmp_path, "mkdocs", '<div class="hero"><h1>Me</h1>[99.9% up](claim:up)</div>', snapshot=None)
     claim = "- {id: up, says: 99.9% up, measure: probes.availability.30d, expect: '>= 99.9 %', severity: warn}"
     site.write("claims.yml", claim)
     site.succeed("build")

@@ -17,7 +17,7 @@ BOTH = pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 
 
 def write_cluster_without_prometheus(folder):
-    write_small_example(folder)
+    write_small_example(folder, with_metrics=True)
     file = folder / SMALL["snapshot"]
     write_snapshot(replace(read_snapshot(file), queries=FactSet().queries), file)
 
@@ -69,7 +69,7 @@ def test_in_the_owners_theme_every_page_has_its_tab_and_side_menu(tmp_path, engi
 
 def build_guest(folder, engine, **config):
     site = SmallSite(folder, engine)
-    site.configure_small(look=False, prefix="cluster/", only=["architecture", "applications"])
+    site.configure(look=False, prefix="cluster/", only=["architecture", "applications"])
     site.write("docs/rack.md", "# Rack\n")
     theme = {"name": "material", "font": False, "features": ["navigation.tabs", "navigation.indexes"]}
     site.write("mkdocs.yml", yaml.safe_dump(yaml.safe_load(site.read("mkdocs.yml")) | config | {"theme": theme}))

@@ -119,7 +119,7 @@ def test_an_alert_and_a_footnote_can_be_translated_as_the_guide_says(tmp_path, e
     footnotes = re.search(r"  - footnotes:\n.*\n", guide)[0]
     alert = re.search(r"`(> \[!NOTE\] .+?)`", guide)[1]
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     extensions = f"markdown_extensions:\n{footnotes}  - pymdownx.quotes: {{callouts: true}}\n"
     site.write("mkdocs.yml", site.read("mkdocs.yml") + extensions)
     site.write("docs/index.md", f"# Hola\n\n{alert}\n> Es lento.[^1]\n\n[^1]: Son discos viejos.\n")

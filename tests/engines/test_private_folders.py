@@ -14,6 +14,7 @@ from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from kubefolio.scaffold.team import without_person
 from tests.engines.sites import SmallSite
 from tests.engines.test_private_pages import read_built
+from tests.forking import forked
 from tests.pipeline.test_private_files import git
 
 pytestmark = pytest.mark.slow
@@ -25,7 +26,7 @@ LOST = "what was private under '/runbooks/' seems to be public now: 1 file"
 @pytest.fixture
 def site(tmp_path):
     site = SmallSite(tmp_path / "site")
-    site.configure_small(private_docs="/runbooks/")
+    site.configure(private_docs="/runbooks/")
     site.write("docs/runbooks/restore.md", RUNBOOK)
     return site
 
@@ -76,7 +77,7 @@ def test_the_last_build_tells_it_too_and_only_the_public_build_stops(site):
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_a_clone_without_the_private_repository_builds_the_same_site(tmp_path, engine, monkeypatch):
     site = SmallSite(tmp_path / "laptop", engine)
-    site.configure_small(private_docs="/runbooks/")
+    site.configure(private_docs="/runbooks/")
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "nav: [index.md, {Mine: [runbooks/restore.md]}]\n")
     site.write("docs/index.md", "# Home\n\nSee [my steps](runbooks/restore.md#disk). ![A rack](runbooks/a/b.png)\n")
     site.write("docs/runbooks/restore.md", RUNBOOK)
@@ -149,6 +150,6 @@ def test_plain_mkdocs_leaves_out_attachments_without_the_gate_even_if_a_plugin_m
         site.write(f"docs/{name}", RUNBOOK)
     site.write("docs/ops/a.md", "---\nprivate: true\n---\n")
     assert "gate" not in site.read("mkdocs.yml")
-    subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site.folder, check=True)
+    subprocess.run([*forked("mkdocs"), "build", "--strict"], cwd=site.folder, check=True)
     assert "marmalade" not in str(read_built(site))
     assert "ops" not in site.read("site/sitemap.xml")

@@ -165,7 +165,7 @@ def test_only_a_page_with_data_says_how_old_it_is(site):
 
 def test_one_build_names_every_place_with_an_old_name(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
-    site.configure_small(only=["applications"])
+    site.configure(only=["applications"])
     site.write("docs/a.md", "[a](app:imich)\n\n`[a](app:imich)` [b](applications/imich/index.md)\n\n[c]: app:imich\n")
     site.write("docs/b.md", "---\napplications: [imich]\n---\n[a](app:)\n\n[b](measure:version@imich)\n")
     site.write("docs/projects/a.md", "---\napplications:\n  - loki\n  - imich\n---\n")
@@ -195,7 +195,7 @@ def test_links_follow_aliases_and_clusters_and_leave_hidden_applications_out(tmp
 
 def test_a_macro_cannot_work_out_the_path_of_a_private_page_and_include_it(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
     site.write("docs/keys.md", "---\nprivate: true\n---\nUnder the mat.\n")
     site.write("docs/a.md", '{% for name in ["keys"] %}{% include name ~ ".md" %}{% endfor %}\n')
@@ -204,7 +204,7 @@ def test_a_macro_cannot_work_out_the_path_of_a_private_page_and_include_it(tmp_p
 
 def test_the_scan_first_offers_to_make_the_page_private(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("docs/a.md", "Reboot 10.7.0.12.\n")
     assert re.search("'private: true'.*repository must be private.*kubefolio review", site.refuse("build"))
     site.write("docs/a.md", "---\nprivate: maybe\n---\n")

@@ -40,7 +40,7 @@ PAGE = """# Results
 
 def write_site(folder, engine, page):
     site = SmallSite(folder, engine)
-    site.configure_small(look=False, prefix="cluster/")
+    site.configure(look=False, prefix="cluster/")
     site.write("docs/talks/results.md", page)
     return site
 
@@ -114,7 +114,7 @@ def test_the_uptime_of_one_application_is_not_called_public():
 @pytest.mark.slow
 def test_a_target_without_a_sign_keeps_the_languages_decimal_mark(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("name: material", "name: material\n  language: es"))
     site.write("docs/index.md", "| Qué | Objetivo | Valor |\n|-|-|-|\n| Git | 99,9 % | [1](result:gitops.share) |\n")
 

@@ -10,7 +10,7 @@ from tests.scenarios.small_example import SMALL, write_small_example
 @pytest.fixture(params=["mkdocs", "zensical"])
 def site(request, tmp_path):
     site = SmallSite(tmp_path, request.param)
-    site.configure_small()
+    site.configure()
     return site
 
 

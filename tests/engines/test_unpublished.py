@@ -181,7 +181,7 @@ def test_pages_for_another_site_and_the_check_have_no_unpublished_text(tmp_path)
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_link_to_a_draft_becomes_text(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     site.write("public.yml", "audit: hide\n")
     links = "[soon](../projects/quill.md#why), [in][Q] [other][] [forms], [too](<../projects/quill.md>)"
     targets = '[q]: ../projects/quill.md "Quill"\n[other]: <../projects/quill.md>\n[forms]:\n    ../projects/quill.md'
@@ -212,7 +212,7 @@ def test_code_and_other_links_stay_beside_a_draft(page):
 @pytest.mark.parametrize(("edition", "left_out"), [("private", {"b.md"}), ("public", {"a.md", "b.md", "c.md"})])
 def test_a_preview_shows_drafts_unless_it_shows_what_visitors_get(tmp_path, monkeypatch, edition, left_out):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", f"{site.read('mkdocs.yml')}exclude_docs: b.md\ndraft_docs: c.md\n")
     for name, front in (("a", DRAFT), ("b", ""), ("c", "")):
         site.write(f"docs/{name}.md", unfinished(front))
@@ -301,7 +301,7 @@ def test_each_form_of_link_to_a_draft_leaves_its_text(link, text):
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_build_warns_of_the_notes_that_it_publishes_and_of_no_others(tmp_path, engine):
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", f"{site.read('mkdocs.yml')}markdown_extensions: [footnotes, tables, pymdownx.snippets]\n")
     site.write("public.yml", "audit: hide\n")
     site.write("part.txt", "TODO: snippet\n")
@@ -328,7 +328,7 @@ def test_an_escaped_link_is_an_example_that_publishes_no_measure(tmp_path, engin
         r"\[4](claim:none)",
     )
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     site.write("public.yml", "audit: hide\n")
     site.write("docs/index.md", "\n\n".join(("# Home", *examples, r"\[Some\] [0](measure:nodes.total) nodes")))
     assert "isn't checked" not in site.succeed("build")

@@ -17,16 +17,16 @@ pytestmark = pytest.mark.usefixtures("own_cache")
 
 HOST = "cv.example.org"
 WATCHED = """
-import runpy, sys
+import sys
 sys.addaudithook(lambda event, details: event == "socket.getaddrinfo" and print("Looked up", details[0]))
-runpy.run_module("kubefolio", run_name="__main__")
 """
-"""kubefolio, with each name that Python resolves. Every request begins with that."""
+"""Prints each name that Python resolves. Every request begins with that."""
 
 
 @pytest.fixture
 def computer(tmp_path):
     write_deployed_cluster(tmp_path / "home.json", "https://git.example.com/ann/lab.git")
+    (tmp_path / "sitecustomize.py").write_text(WATCHED)
     (tmp_path / ".cache").symlink_to(cache_folder().parent)
     return Computer(tmp_path, Path(sys.executable).with_name("kubefolio"))
 
@@ -46,7 +46,7 @@ def create_site(computer, *options):
 
 def examine(computer, site):
     """Return what doctor says, and the commands that it ends with."""
-    said = computer.run(site, sys.executable, "-c", WATCHED, "doctor", "--deploy")
+    said = computer.run(site, "kubefolio", "doctor", "--deploy", PYTHONPATH=str(computer.home))
     steps = re.search(r"\n  Next:?\s+(.+)", said, re.DOTALL)
     assert steps, said
     return said, [line.strip().partition("  ")[0] for line in steps[1].splitlines()]

@@ -6,6 +6,7 @@ import json
 import os
 import pty
 import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -20,6 +21,7 @@ import yaml
 
 from examples.homelab.record import SNAPSHOT, Stage, running_stage
 from kubefolio.cli.terminal.output import SPINNER
+from tests.forking import forked
 from tests.real.servers.faults import Answer, Faults, Request
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import write_kubeconfig
@@ -115,6 +117,9 @@ def running_computer(folder: Path, *, days: int) -> Iterator[Shell]:
         git.parent.mkdir()
         git.write_text(_LOCAL_GIT.format(git=shutil.which("git")), "utf-8")
         git.chmod(0o755)
+        kubefolio = folder / "bin/kubefolio"
+        kubefolio.write_text(f'#!/bin/sh\nexec {shlex.join(forked("kubefolio"))} "$@"\n', "utf-8")
+        kubefolio.chmod(0o755)
         programs = (git.parent, Path(sys.executable).parent, Path(find_program("kubectl")).parent, os.defpath)
         environment = {
             "PATH": os.pathsep.join(map(str, programs)),

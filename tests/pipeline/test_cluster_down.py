@@ -4,7 +4,6 @@ import json
 import os
 import stat
 import subprocess
-import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -20,6 +19,7 @@ from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.rendering.components.notice import Site, build_notices
 from tests.engines.sites import ENGINES, SmallSite
+from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
@@ -29,12 +29,6 @@ from tests.real.servers.preview import serve
 pytestmark = pytest.mark.usefixtures("own_cache")
 
 LEFTOVER = "still holds a private site"
-
-
-@pytest.fixture(autouse=True)
-def _on_the_owners_computer(monkeypatch):
-    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):
-        monkeypatch.delenv(name, raising=False)
 
 
 class _Api:
@@ -144,7 +138,7 @@ def test_check_writes_the_copy_of_a_site_whose_file_has_another_name(tmp_path, r
     site = SmallSite(tmp_path)
     site.configure(sources=home.sources)
     (tmp_path / "mkdocs.yml").rename(tmp_path / "lab.yml")
-    subprocess.run([sys.executable, "-m", "kubefolio", "check", "-f", "lab.yml"], cwd=tmp_path, check=True)
+    subprocess.run([*forked("kubefolio"), "check", "-f", "lab.yml"], cwd=tmp_path, check=True)
     home.refused = "/"
     assert set(read(3, sources=home.sources)) == {"zebrabank"}
 
@@ -283,7 +277,7 @@ def test_a_public_build_that_stops_names_the_private_site_that_stays(tmp_path, h
 
 
 def run_mkdocs(site, *arguments):
-    command = [sys.executable, "-m", "mkdocs", *arguments]
+    command = [*forked("mkdocs"), *arguments]
     return subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False)
 
 

@@ -7,7 +7,6 @@ import os
 import re
 import stat
 import subprocess
-import sys
 from datetime import timedelta
 from pathlib import Path
 
@@ -30,6 +29,7 @@ from kubefolio.model.software import describe
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.live import MAX_TEXT
 from kubefolio.privacy.decisions import EVERYTHING
+from tests.forking import forked
 from tests.privacy import public
 from tests.privacy.test_planted import LISTED, planted_facts
 from tests.scenarios import scenario
@@ -187,7 +187,7 @@ def test_no_private_value_is_in_a_built_site_or_its_log(folder: Path) -> None:
     )
     quiet = {"NO_MKDOCS_2_WARNING": "1", "DISABLE_MKDOCS_2_WARNING": "true", "KUBEFOLIO_ALIAS_KEY": "k" * 32}
     built = subprocess.run(
-        [sys.executable, "-m", "mkdocs", "build", "--verbose"],
+        [*forked("mkdocs"), "build", "--verbose"],
         cwd=folder, env={**os.environ, **quiet}, capture_output=True, check=False,
     )  # fmt: skip
     assert built.returncode == 0, built.stderr.decode()[-2000:]

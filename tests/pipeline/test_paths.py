@@ -51,7 +51,7 @@ def test_paths_include_clusters_teams_and_environments(places):
 @pytest.mark.parametrize("look", [True, False])
 def test_check_accepts_a_site_below_a_prefix_until_a_page_is_gone(tmp_path, look):
     site = SmallSite(tmp_path)
-    site.configure_small(prefix="cluster/", look=look)
+    site.configure(prefix="cluster/", look=look)
     site.succeed("build")
     assert "nothing private found" in site.succeed("check")
     (tmp_path / "site/cluster/data/index.html").unlink()

@@ -523,9 +523,7 @@ def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_d
     assert "the snapshot has none. Save it again" in run("build", "--from", "snapshot.json")
 
 
-def test_a_command_that_reads_no_track_record_leaves_that_of_the_last_data(monkeypatch):
-    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):
-        monkeypatch.delenv(name, raising=False)
+def test_a_command_that_reads_no_track_record_leaves_that_of_the_last_data():
     make_past()
     configure(gitops=Path("../repo").resolve().as_uri())
     run("build")

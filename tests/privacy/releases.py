@@ -5,7 +5,6 @@ import pty
 import re
 import select
 import subprocess
-import sys
 
 import yaml
 
@@ -13,6 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 from tests.model.manifests import deployment, labels, service, thing
 
 DOMAIN = "hollowpine.net"
@@ -59,8 +59,8 @@ def start_site(folder, *releases, **names):
 def run_in_terminal(site, command, answers=None, **variables):
     """Return the output of a command. A question gets the answer whose key it has, or else its default."""
     ours, theirs = pty.openpty()
-    environment = os.environ | {"CI": "", "KUBERNETES_SERVICE_HOST": "", "TERM": "dumb", "COLUMNS": "500"} | variables
-    arguments = [sys.executable, "-m", "kubefolio", command, "-C", str(site.folder)]
+    environment = os.environ | {"TERM": "dumb", "COLUMNS": "500"} | variables
+    arguments = [*forked("kubefolio"), command, "-C", str(site.folder)]
     shown = ""
     answered = 0
     with subprocess.Popen(arguments, stdin=theirs, stdout=theirs, stderr=theirs, env=environment) as child:

@@ -96,7 +96,7 @@ def test_the_history_of_such_a_site_has_no_totals_of_the_audit(tmp_path):
 
 def test_the_demo_shows_its_audit_and_the_private_site_has_nothing_to_ask(tmp_path):
     demo = SmallSite(tmp_path / "demo")
-    demo.configure_small(only=["checks"])
+    demo.configure(only=["checks"])
     assert list_lines_on_audit(demo.succeed("build")) == []
     assert "What to do next" in demo.read("site/checks/index.html")
     assert list_lines_on_audit(make_site(tmp_path).succeed("build", "--private")) == []

@@ -1,12 +1,11 @@
 """Fixtures for tests against real servers.
 
-A server that is not installed skips its tests with the reason; with `CI=true` it fails them. What a test stores in the
+A server that is not installed skips its tests with the reason, unless it is required. What a test stores in the
 shared API server stays there for the others, so each works in namespaces of its own.
 """
 
 from __future__ import annotations
 
-import os
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
@@ -20,7 +19,7 @@ from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.chromium import Browser, running_browser
 from tests.real.servers.control_plane import ControlPlane, running_control_plane
 from tests.real.servers.definitions import build_crds
-from tests.real.servers.errors import ServerNotFound
+from tests.real.servers.errors import ServerNotFound, are_servers_required
 from tests.real.servers.faulty import FaultyHttp, FaultyProxy, faulty_http, faulty_proxy
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.nginx import Nginx, running_nginx
@@ -53,12 +52,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @contextmanager
 def skip_or_fail_without_server() -> Iterator[None]:
-    """Skip tests whose server isn't installed, or fail them with `CI=true`."""
+    """Skip tests whose server isn't installed, or fail them if servers are required."""
     try:
         yield
     except ServerNotFound as missing:
-        if os.environ.get("CI") == "true":
-            pytest.fail(f"CI must have every server: {missing}", pytrace=False)
+        if are_servers_required():
+            pytest.fail(f"KUBEFOLIO_REQUIRE_SERVERS is set: {missing}", pytrace=False)
         pytest.skip(str(missing))
 
 

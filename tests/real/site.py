@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import os
 import subprocess
-import sys
 from pathlib import Path
+
+from tests.forking import forked
 
 ROOT = Path(__file__).parents[2]
 
@@ -19,7 +20,7 @@ def publish(into: Path, url: str = "") -> Path:
     """
     environment = {key: value for key, value in os.environ.items() if not key.startswith("KUBEFOLIO_")}
     environment |= {"SITE_URL": url} if url else {}
-    command = [sys.executable, "-m", "kubefolio", "build", "--into", str(into)]
+    command = [*forked("kubefolio"), "build", "--into", str(into)]
     done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-3000:]
     return into / "current/site"

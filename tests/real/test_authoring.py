@@ -60,7 +60,7 @@ RUNS_INLINE = """() => {
 def published(request, tmp_path_factory):
     """Publish both pages with the extensions of a new site. They have the policy twice: as a header and as a tag."""
     site = SmallSite(tmp_path_factory.mktemp("authoring"), request.param)
-    site.configure()
+    site.configure(snapshot=None)
     starter = build_starter(Answers("Sam"))["mkdocs.yml"].replace("!ENV", "")
     extensions = {"markdown_extensions": yaml.safe_load(starter)["markdown_extensions"]}
     site.write("mkdocs.yml", site.read("mkdocs.yml") + yaml.safe_dump(extensions))

@@ -101,13 +101,18 @@ def test_a_wrong_download_leaves_nothing_in_the_cache(status, complaint, start_f
 
 
 @pytest.mark.skipif(not pinned.list_packages(), reason="programs are only pinned for Linux")
-@pytest.mark.parametrize(("ci", "exit_code"), [("", 0), ("true", 1)])
-def test_a_failed_download_only_stops_ci(ci, exit_code, start_faulty_http, tmp_path):
+@pytest.mark.parametrize(("required", "exit_code"), [("", 0), ("1", 1)])
+def test_a_failed_download_only_stops_a_run_that_requires_servers(required, exit_code, start_faulty_http, tmp_path):
     mirror = start_faulty_http()
     mirror.faults.set("/linux-64/", reply(Answer(404)))
-    variables = {"CI": ci, "XDG_CACHE_HOME": str(tmp_path), "CONDA_FORGE_URL": f"{mirror.url}/conda-forge"}
+    variables = {
+        "CI": "true",
+        "KUBEFOLIO_REQUIRE_SERVERS": required,
+        "XDG_CACHE_HOME": str(tmp_path),
+        "CONDA_FORGE_URL": f"{mirror.url}/conda-forge",
+    }
     command = [sys.executable, "-m", pinned.__name__]
     done = subprocess.run(command, cwd=REPOSITORY, env=variables, capture_output=True, text=True, check=False)
     assert done.returncode == exit_code
     assert "Can't download kubernetes-server" in done.stderr
-    assert ("Tests that find no traefik are skipped" in done.stderr) == (not ci)
+    assert ("Tests that find no traefik are skipped" in done.stderr) == (not required)

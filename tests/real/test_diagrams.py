@@ -40,7 +40,7 @@ AWKWARD = [*WORDS.split(), "direction TB", "<img src=x>"]
 
 def publish(folder, engine="mkdocs", theme="material", **options):
     site = SmallSite(folder, engine)
-    site.configure(only=["applications"], **options)
+    site.configure(only=["applications"], **{"snapshot": None} | options)
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["plugins"].insert(1, "macros")
     config["theme"] |= {"name": theme, "highlightjs": False}

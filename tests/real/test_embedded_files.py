@@ -1,7 +1,6 @@
 """Chromium loads a site's own files wherever it's served, and those of another origin with the printed option."""
 
 import shutil
-import sys
 import wave
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -13,6 +12,7 @@ from PIL import Image
 
 from tests.deploy.rendered import render
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 from tests.real.servers.ports import LOOPBACK, free_port
 from tests.real.servers.process import running
 
@@ -48,7 +48,7 @@ OPEN_TO_ALL = "add_header Access-Control-Allow-Origin * always;"
 def write_site(site, address, **options):
     """Write a site whose home page loads one file of each kind from an address."""
     script = {"file": "index.html", "kind": "script", "value": "another origin", "reason": "It's the owner's"}
-    site.configure_small(exempt=[script] if "://" in address else [], **options)
+    site.configure(exempt=[script] if "://" in address else [], **options)
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "extra_css: [own.css]\n")
     site.write("docs/index.md", PAGE.replace("AT", address))
     site.write("docs/own.css", STYLES.replace("AT", address))
@@ -95,7 +95,7 @@ def previewing(site):
             return b"styled" in answer.read()
         return False
 
-    command = [sys.executable, "-m", "kubefolio", "serve", "--public", f"--port={port}", "-C", site.folder]
+    command = [*forked("kubefolio"), "serve", "--public", f"--port={port}", "-C", site.folder]
     with running(command, name="kubefolio", log=site.folder / "log", ready=is_ready):
         yield url
 

@@ -6,7 +6,6 @@ import json
 import os
 import re
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, chdir
 from dataclasses import dataclass
@@ -20,6 +19,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from tests.forking import forked
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crds
@@ -141,7 +141,7 @@ def run(folder: Path, *arguments: str, code: int = 0) -> str:
 
 def build(folder: Path, *options: str, code: int = 0) -> str:
     """Run `mkdocs build` in a folder; return its output."""
-    command = [sys.executable, "-m", "mkdocs", "build", *options]
+    command = [*forked("mkdocs"), "build", *options]
     environment = os.environ | list_variables(folder)
     done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == code, done.stderr[-2000:]

@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -19,6 +18,7 @@ import yaml
 
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.scripts import policy
+from tests.forking import forked
 from tests.real.conftest import ServeSite
 from tests.real.servers.chromium import Browser
 from tests.real.servers.nginx import Nginx
@@ -98,7 +98,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "mkdocs.yml").write_text(yaml.safe_dump(config), encoding="utf-8")
     before = {path.name for path in folder.iterdir()}
     done = subprocess.run(
-        [sys.executable, "-m", "mkdocs", "build", "--quiet"],
+        [*forked("mkdocs"), "build", "--quiet"],
         cwd=folder,
         env=os.environ | {"CANARY": "canary-in-the-environment", "NO_MKDOCS_2_WARNING": "1"},
         capture_output=True,

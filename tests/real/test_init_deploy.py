@@ -21,6 +21,7 @@ from kubefolio.cli import main
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
 from tests.deploy.rendered import Manifest, pod_of, workloads_of
+from tests.forking import forked
 from tests.real.conftest import ServeSite
 from tests.real.servers import helm
 from tests.real.servers.chromium import Browser
@@ -50,6 +51,8 @@ class Computer:
             **names,
             **settings,
         }
+        if command[0] == "kubefolio" and self.program.parent == Path(sys.executable).parent:
+            command = (*forked("kubefolio"), *command[1:])
         done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
         assert done.returncode == 0 or "doctor" in command, done.stdout + done.stderr
         return done.stdout + done.stderr

@@ -29,7 +29,7 @@ EVERY_SITE = pytest.mark.parametrize(("engine", "look"), list(product(("mkdocs",
 
 def write_site(folder, engine, text, *, look, url="https://small.example.org/"):
     site = SmallSite(folder, engine)
-    site.configure_small(look=look, prefix="" if look else "cluster/")
+    site.configure(look=look, prefix="" if look else "cluster/")
     config = yaml.safe_load(site.read("mkdocs.yml")) | {"site_url": url}
     config["plugins"].insert(0, "macros")
     site.write("mkdocs.yml", yaml.safe_dump(config) + EXTENSIONS % ("" if look else AS_IN_MATERIAL))

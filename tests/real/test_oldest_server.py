@@ -29,4 +29,12 @@ def test_kubernetes_1_20_is_read_and_accepts_the_chart(tmp_path, monkeypatch):
     assert "v1.20." in run_tool([find_program("kube-apiserver"), "--version"])
 
     files = [Path(__file__).with_name(name) for name in FILES]
-    run(sys.executable, "-m", "pytest", "--quiet", *files, CI="true", XDG_CACHE_HOME=str(CACHE.parent))
+    run(
+        sys.executable,
+        "-m",
+        "pytest",
+        "--quiet",
+        *files,
+        KUBEFOLIO_REQUIRE_SERVERS="1",
+        XDG_CACHE_HOME=str(CACHE.parent),
+    )

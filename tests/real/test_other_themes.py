@@ -142,7 +142,7 @@ def test_labels_and_notices_have_room_in_a_wide_font(tmp_path, theme, serve_site
 def test_our_colours_follow_a_theme_that_sets_no_colour_scheme(tmp_path, serve_site, browser):
     port = free_port()
     SmallSite(tmp_path).write("theme/main.html", THEME_WITHOUT_SCHEME)
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     pages = ["architecture", "applications/immich", "delivery"]
     site = build(tmp_path, "mkdocs", port, pages, {"name": None, "custom_dir": "theme"}, **SMALL)
     url = serve_site(site, port=port).url

@@ -2,13 +2,13 @@
 
 import re
 import subprocess
-import sys
 from datetime import UTC, datetime
 
 import pytest
 import yaml
 from playwright.sync_api import expect
 
+from tests.forking import forked
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crd, build_crds
 from tests.real.servers.kubeconfig import CONTEXT
@@ -99,9 +99,7 @@ SHOWN_TIME = r"\d+ \w+ \d{4}, \d\d:\d\d UTC"
 
 
 def run(folder, *arguments):
-    done = subprocess.run(
-        [sys.executable, "-m", "kubefolio", *arguments], cwd=folder, capture_output=True, text=True, check=False
-    )
+    done = subprocess.run([*forked("kubefolio"), *arguments], cwd=folder, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
@@ -111,8 +109,6 @@ def read_time(element):
 
 @pytest.mark.usefixtures("own_cache")
 def test_the_name_of_a_volume_leads_to_its_application_backup_and_runbook(tmp_path, monkeypatch, browser):
-    for name in ("CI", "TF_BUILD", "BUILD_NUMBER"):  # only the owner's computer keeps the last data
-        monkeypatch.delenv(name, raising=False)
     site = tmp_path / "portfolio"
     crds = [*build_crds("longhorn.io"), build_crd("longhorn.io", "Backup", ["v1beta2"])]
     with running_apiserver(tmp_path / "cluster", audit=False, crds=crds) as server:

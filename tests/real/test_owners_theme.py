@@ -22,7 +22,7 @@ PAGE = """# Home
 @pytest.fixture(scope="module")
 def home(tmp_path_factory):
     site = SmallSite(tmp_path_factory.mktemp("theme"))
-    site.configure_small(look=False, prefix="cluster/")
+    site.configure(look=False, prefix="cluster/")
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["theme"]["palette"] = {"primary": "lime"}
     site.write("mkdocs.yml", yaml.safe_dump(config))

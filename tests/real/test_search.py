@@ -40,7 +40,7 @@ def test_words_are_found_with_or_without_accents_and_shown_as_written(
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
 def test_an_application_is_found_by_its_image_host_and_namespace(engine, tmp_path, serve_site, browser):
     site = SmallSite(tmp_path, engine)
-    site.configure(only=["applications"], look=True)
+    site.configure(snapshot=None, only=["applications"], look=True)
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
     site.succeed("build", "--private")
     with browser.page() as page:
@@ -65,7 +65,7 @@ def test_an_application_is_found_by_its_image_host_and_namespace(engine, tmp_pat
 
 def test_a_part_of_its_name_finds_a_node_and_a_last_hyphen_finds_no_more(tmp_path, serve_site, browser):
     site = SmallSite(tmp_path)
-    site.configure(only=["applications", "architecture"], look=True)
+    site.configure(snapshot=None, only=["applications", "architecture"], look=True)
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
     site.succeed("build", "--private")
     with browser.page() as page:

@@ -6,7 +6,6 @@ import contextlib
 import os
 import pty
 import subprocess
-import sys
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
@@ -16,6 +15,7 @@ import pytest
 
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.mkdocs.test_plugins import write_site
+from tests.forking import forked
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.ports import LOOPBACK, free_port
 
@@ -41,7 +41,7 @@ class Served:
         self.config = write_site(folder, {}, [facts])
         self.terminal, ours = pty.openpty()
         self.log, self.url = folder / "log", f"http://{LOOPBACK}:{(port := free_port())}/"
-        command = [sys.executable, "-m", "mkdocs", "serve", "--dev-addr", f"{LOOPBACK}:{port}"]
+        command = [*forked("mkdocs"), "serve", "--dev-addr", f"{LOOPBACK}:{port}"]
         with self.log.open("w") as log:
             self.process = subprocess.Popen(command, cwd=folder, stdin=ours, stdout=log, stderr=log)
         os.close(ours)
@@ -88,7 +88,7 @@ def test_an_edit_uses_cached_facts_and_enter_reads_the_cluster(served: Served, a
 def test_serving_continues_after_a_macro_error(tmp_path: Path) -> None:
     write_starter(build_starter(Answers("Ann")), tmp_path)
     address = f"{LOOPBACK}:{free_port()}"
-    command = [sys.executable, "-m", "mkdocs", "serve", "--dev-addr", address]
+    command = [*forked("mkdocs"), "serve", "--dev-addr", address]
     home = tmp_path / "docs/index.md"
     home.write_text("# Home\n\n{{ mesure('nodes.total') }}\n")
 

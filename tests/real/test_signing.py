@@ -6,7 +6,6 @@ import json
 import os
 import re
 import subprocess
-import sys
 import time
 from base64 import urlsafe_b64encode
 from pathlib import Path
@@ -20,6 +19,7 @@ from kubefolio.privacy.hosts import Publisher
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.signing import sign
 from tests.deploy.rendered import DEPLOY, NAME, render
+from tests.forking import forked
 from tests.real.conftest import ServeSite, StartPrometheus
 from tests.real.servers.chromium import Browser
 from tests.real.servers.faults import Answer, reply
@@ -59,7 +59,7 @@ def test_a_browser_detects_numbers_changed_after_signing(
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/index.md").write_text("# Home\n")
     (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump(site))
-    command = [sys.executable, "-m", "kubefolio", "build", "--into", str(tmp_path / "srv")]
+    command = [*forked("kubefolio"), "build", "--into", str(tmp_path / "srv")]
     environment = os.environ | {"KUBEFOLIO_ALIAS_KEY": "k" * 32}
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-2000:]

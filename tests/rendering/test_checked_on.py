@@ -24,7 +24,7 @@ def test_only_the_pages_of_a_source_that_is_away_have_its_last_time(away, old, n
     (tmp_path / "docs").mkdir()
     (tmp_path / "docs/index.md").write_text("# Home\n")
     (tmp_path / "mkdocs.yml").write_text(f"site_name: x\ntheme: material\nplugins: [kubefolio: {SMALL}]\n")
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     facts = read_snapshot(tmp_path / "small.json")
     latest = facts.observed_at
     last_seen = latest - timedelta(days=2)

@@ -89,7 +89,7 @@ def test_an_alias_is_counted_and_a_hidden_application_has_no_arrow():
 
 def test_an_unknown_name_in_a_page_has_its_file_line_and_a_suggestion(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("- kubefolio/gate", "- macros\n- kubefolio/gate"))
     site.write("docs/index.md", '# Home\n\n{{ portfolio("diagram", applications=["imich"]) }}\n')
     assert "docs/index.md:3: unknown application 'imich'. Did you mean 'immich'?" in site.refuse("build")

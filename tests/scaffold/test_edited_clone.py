@@ -2,7 +2,6 @@
 
 import os
 import subprocess
-import sys
 
 import pytest
 import yaml
@@ -11,6 +10,7 @@ from click.testing import CliRunner
 from kubefolio.cli import main
 from kubefolio.config.demo import list_demo_files
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_options
+from tests.forking import forked
 from tests.scenarios.clone import clone_demo, commit, edit_config
 from tests.scenarios.named_deployment import write_deployment
 
@@ -139,7 +139,7 @@ def test_a_strict_build_still_stops_but_with_one_message(tmp_path):
 def test_try_in_a_clone_shows_the_demo_without_a_cluster(tmp_path):
     terminal, keys = os.openpty()
     os.write(terminal, b"\n")
-    command = [sys.executable, "-m", "kubefolio", "try", "--port=0"]
+    command = [*forked("kubefolio"), "try", "--port=0"]
     environment = os.environ | {"KUBECONFIG": str(tmp_path / "none")}
     clone = clone_demo(tmp_path)
     with subprocess.Popen(command, cwd=clone, env=environment, stdin=keys, stderr=subprocess.PIPE, text=True) as child:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import sys
 from pathlib import Path
 
 import msgspec
@@ -17,6 +16,7 @@ from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from tests.forking import forked
 
 WITH_CODE = (
     "# A\n\n## Bare\n\n## Empty\n\nTODO: a\n\nTODO: b\n\n## Outer\n\nTODO: # c\n\n"
@@ -34,7 +34,7 @@ def init(folder: Path, *options: str) -> str:
 def build(site: Path) -> subprocess.CompletedProcess[str]:
     """Build a site strictly, without our environment variables."""
     environment = {key: value for key, value in os.environ.items() if not key.startswith("KUBEFOLIO_")}
-    command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
+    command = [*forked("mkdocs"), "build", "--strict"]
     return subprocess.run(command, cwd=site, env=environment, capture_output=True, text=True, check=False)
 
 

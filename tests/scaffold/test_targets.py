@@ -104,7 +104,7 @@ def test_the_proposed_results_are_no_part_of_the_audit_and_need_a_cluster():
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["person", "team", "existing"])
 def test_a_new_site_has_no_verdict(tmp_path, kind):
-    write_small_example(tmp_path)
+    write_small_example(tmp_path, with_metrics=True)
     site = SmallSite(tmp_path / "mine")
     options = {"person": ["--name", "Ann"], "team": ["--team", "--name", "Lab"], "existing": ["--yes"]}[kind]
     if kind == "existing":
@@ -130,7 +130,8 @@ def test_a_new_site_has_no_verdict(tmp_path, kind):
 @pytest.mark.slow
 def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(tmp_path, options, targets):
     site = SmallSite(tmp_path)
-    site.configure_small(only=["reliability"], **options)
+    site.configure(only=["reliability"], **options)
+    write_small_example(tmp_path, with_metrics=True)
     if "measures" in options:
         site.write("measures.yml", "availability: [{id: api, objective: 99}]")
     site.succeed("build")

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from kubefolio.facts.factset import readings
+from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.pipeline.read import read_example
@@ -16,19 +16,21 @@ _APPLICATIONS = ("cilium", "immich", "loki")
 _NAMESPACES = ("", "kube-system", "immich")
 
 
-def write_small_example(folder: Path) -> None:
-    """Put the snapshot into the folder of a site."""
-    (folder / SMALL["snapshot"]).write_bytes(_encode())
+def write_small_example(folder: Path, *, with_metrics: bool = False) -> None:
+    """Put the snapshot into the folder of a site. Prometheus' answers make it five times as large."""
+    (folder / SMALL["snapshot"]).write_bytes(_encode(with_metrics=with_metrics))
 
 
 @cache
-def _encode() -> bytes:
+def _encode(*, with_metrics: bool) -> bytes:
     example = read_example()
     kept = {
         field: replace(reading, value=tuple(filter(_is_kept, reading.value)))
         for field, reading in readings(example)
         if seen(reading)
     }
+    if not with_metrics:
+        kept["queries"] = FactSet().queries
     return encode_snapshot(replace(example, **kept))
 
 

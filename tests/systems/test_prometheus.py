@@ -40,7 +40,7 @@ def test_the_file_passes_on_prometheus_3(file, tmp_path):
         (tmp_path / name).write_text(WITNESS.format(program=PROGRAMS / name, log=log), "utf-8")
         (tmp_path / name).chmod(0o755)
     environment = os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "XDG_CACHE_HOME": str(CACHE.parent)}
-    environment["CI"] = "true"  # a missing server is an error
+    environment["KUBEFOLIO_REQUIRE_SERVERS"] = "1"
     command = [sys.executable, "-m", "pytest", "--quiet", f"--basetemp={tmp_path}/run", file]
     result = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
     assert result.returncode == 0, result.stdout[-8000:]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import sys
 from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import dataclass, field
@@ -16,6 +15,7 @@ from bs4 import BeautifulSoup
 from kubefolio.core.files import package_path
 from kubefolio.core.mermaid import LIBRARY, read_mermaid
 from tests.engines.sites import Outcome, SmallSite
+from tests.forking import forked
 from tests.scenarios.small_example import SMALL, write_small_example
 
 
@@ -268,7 +268,7 @@ def write_site(folder: Path, features: Iterable[str], *, look: bool, **options) 
     for path, content in files.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content.encode() if isinstance(content, str) else content)
-    write_small_example(folder)
+    write_small_example(folder, with_metrics=True)
     commit_all(folder)
     return SmallSite(folder)
 
@@ -298,7 +298,7 @@ def commit_all(folder: Path) -> None:
 
 def build(site: SmallSite, *arguments: str) -> Outcome:
     """Build a site in a process of its own, since several plugins patch MkDocs."""
-    command = [sys.executable, "-m", "kubefolio", "build", *arguments]
+    command = [*forked("kubefolio"), "build", *arguments]
     process = subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False)
     return Outcome(process.returncode, process.stdout + process.stderr)
 

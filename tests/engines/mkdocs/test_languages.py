@@ -16,7 +16,7 @@ from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
 from tests.pipeline.test_fleet import named
 from tests.privacy import public
 from tests.scenarios import scenario
-from tests.scenarios.small_example import SMALL
+from tests.scenarios.small_example import SMALL, write_small_example
 
 PLUGINS = ["search", {"kubefolio": SMALL}, {"kubefolio/languages": {"also": ["es"]}}, "kubefolio/gate"]
 SPANISH = "INHERIT: mkdocs.yml\ntheme:\n  language: es\nextra:\n  nav_titles:\n    Start: Inicio\n"
@@ -36,7 +36,9 @@ def write(folder: Path, spanish: str = SPANISH, **options: object) -> Path:
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return build_site(write(tmp_path_factory.mktemp("two")))
+    config = write(tmp_path_factory.mktemp("two"))
+    write_small_example(config.parent, with_metrics=True)
+    return build_site(config)
 
 
 def read(site: Path, page: str) -> str:

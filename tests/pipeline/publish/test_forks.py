@@ -28,7 +28,7 @@ def read_site(folder):
 def test_each_round_begins_anew_with_the_modules_and_the_engine_of_its_commit(tmp_path):
     for engine in ("mkdocs", "properdocs"):
         commit = SmallSite(tmp_path / engine, engine)
-        commit.configure_small(hooks=["hooks/words.py"])
+        commit.configure(hooks=["hooks/words.py"])
         commit.write("hooks/words.py", HOOK)
         commit.write("own_words.py", f"WORD = 'only {engine}'")
     (tmp_path / "link").symlink_to("mkdocs")
@@ -51,8 +51,8 @@ def test_each_round_begins_anew_with_the_modules_and_the_engine_of_its_commit(tm
 @pytest.mark.parametrize("path", ["lib", "{link}/lib"])
 def test_each_round_finds_the_modules_of_its_commit_through_pythonpath(tmp_path, path):
     first, second = SmallSite(tmp_path / "first"), SmallSite(tmp_path / "second")
-    first.configure_small()
-    second.configure_small(hooks=["hooks/words.py"])
+    first.configure()
+    second.configure(hooks=["hooks/words.py"])
     second.write("hooks/words.py", HOOK)
     second.write("lib/own_words.py", "WORD = 'second'")
     link = tmp_path / "link"

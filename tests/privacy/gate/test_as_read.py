@@ -40,7 +40,7 @@ The router is at 192.168.**17**.23.
 @pytest.fixture(params=["mkdocs", "zensical"])
 def site(request, tmp_path):
     site = SmallSite(tmp_path, request.param)
-    site.configure_small()
+    site.configure()
     config = yaml.safe_load(site.read("mkdocs.yml"))
     config["plugins"].insert(0, "search")
     site.write("mkdocs.yml", yaml.safe_dump({**config, "markdown_extensions": ["tables", "pymdownx.superfences"]}))

@@ -18,7 +18,7 @@ from kubefolio.claims import check_claims
 from kubefolio.claims.results import parse_results
 from kubefolio.config.load import load_settings
 from kubefolio.facts.promql_text import add_matcher
-from kubefolio.measures import CATALOGUE, Measurement, measure_on_demand
+from kubefolio.measures import Catalogue, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
 from kubefolio.pipeline import read_site
 from kubefolio.pipeline.own_pages.application_measures import record_mentioned
@@ -41,6 +41,7 @@ _PAGE = "| What | Target | Value |\n|---|---|---|\n" + "".join(
     f"| Row | {row.target} | [typed](result:{row.measure}) |\n" for row in ROWS
 )
 _PUBLIC = "software: publish\nnames: {publish: [shop, blog]}\ndomains: {publish: [example.org], others: alias}\n"
+_USAGE = ("cluster.", "container.", "node.", "pod.", "volume.", "workload.")
 _BUILT_IN_GROUPS = ("apps/v1", "batch/v1", "networking.k8s.io/v1", "storage.k8s.io/v1", "policy/v1", "autoscaling/v2")
 
 
@@ -73,6 +74,14 @@ class Build:
     rows: dict[str, Shown]
     history: bytes
     earlier: Build | None
+
+
+class _WithoutUsage(Catalogue):
+    """Doesn't ask about CPU, memory and disks, for which the month has no samples."""
+
+    @property
+    def queries(self):
+        return tuple(query for query in super().queries if not query.id.startswith(_USAGE))
 
 
 class Sources:
@@ -135,7 +144,7 @@ class Site:
         self._repository = folder / "gitops"
         self._sources = sources
         self._settings = load_settings(folder / "mkdocs.yml")
-        self._catalogue = record_mentioned(CATALOGUE, folder / "mkdocs.yml", None)
+        self._catalogue = record_mentioned(_WithoutUsage(), folder / "mkdocs.yml", None)
         self._claims = parse_results(_PAGE, "docs/index.md")
         self._html = markdown.markdown(_PAGE, extensions=["tables"])
         self._builds: dict[tuple[Event, int], Build] = {}

@@ -2,12 +2,14 @@
 
 ::
 
-    ServerNotFound   its program (or its data) is not installed here: skip, or fail in CI
+    ServerNotFound   its program (or its data) is not installed here: skip, or fail if servers are required
     ServerFailed     it was started and did not become ready, or one of its tools failed
     ApiError         the API server refused a request
 """
 
 from __future__ import annotations
+
+import os
 
 
 class ServerNotFound(Exception):  # noqa: N818 - it reads as the reason of a skip
@@ -26,3 +28,8 @@ class ApiError(Exception):
         super().__init__(f"{method} {path}: {status}: {body[:600].decode(errors='replace')}")
         self.status = status
         """The HTTP status, 400 or above."""
+
+
+def are_servers_required() -> bool:
+    """Return whether a missing server fails a test, as in `.ci/run`, instead of skipping it."""
+    return bool(os.environ.get("KUBEFOLIO_REQUIRE_SERVERS"))

@@ -15,6 +15,8 @@ from http.client import HTTPException
 from pathlib import Path
 from urllib.request import urlopen
 
+from tests.real.servers.errors import are_servers_required
+
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "kubefolio-tests"
 """Shared by all checkouts. It's settled on import, before the tests move `XDG_CACHE_HOME` to a temporary folder."""
 
@@ -128,7 +130,7 @@ def _keep_programs(package: Package, source: Path, target: Path) -> None:
 
 
 def main() -> None:
-    """Download what the cache lacks (`--basic`: for `make test`). Only with `CI=true` is a failure an error."""
+    """Download what the cache lacks (`--basic`: for `make test`). A failure is an error if servers are required."""
     packages = [package for package in list_packages() if package.is_basic or "--basic" not in sys.argv]
     if not packages:
         sys.stderr.write("No programs are pinned for this system: tests use $KUBEBUILDER_ASSETS and the PATH.\n")
@@ -140,7 +142,7 @@ def main() -> None:
             install(package, channel=os.environ.get("CONDA_FORGE_URL", "conda-forge"))
         except DownloadError as error:
             complaint = f"{error}. Try again, or set CONDA_FORGE_URL to a mirror."
-            if os.environ.get("CI") == "true":
+            if are_servers_required():
                 sys.exit(complaint)
             sys.stderr.write(f"{complaint} Tests that find no {package.programs[0]} are skipped.\n")
 

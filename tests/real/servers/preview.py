@@ -4,13 +4,13 @@ import contextlib
 import os
 import pty
 import subprocess
-import sys
 import tempfile
 import time
 import urllib.request
 from dataclasses import dataclass
 from pathlib import Path
 
+from tests.forking import forked
 from tests.real.servers.ports import LOOPBACK, free_port
 
 _TIMEOUT_S = 90
@@ -48,12 +48,12 @@ class Preview:
 
 
 @contextlib.contextmanager
-def serve(folder, *command):
+def serve(folder, module, *command):
     """Run a command such as `mkdocs serve` in a folder."""
     address = f"{LOOPBACK}:{free_port()}"
     terminal, keys = pty.openpty()
     with tempfile.NamedTemporaryFile() as log:
-        arguments = [sys.executable, "-m", *command, "-a", address]
+        arguments = [*forked(module), *command, "-a", address]
         with subprocess.Popen(arguments, cwd=folder, stdin=keys, stdout=log, stderr=log) as server:
             try:
                 preview = Preview(folder, f"http://{address}/", Path(log.name), terminal)

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 import subprocess
-import sys
 
 import pytest
 
 from kubefolio.privacy.decisions import read_decisions
 from tests.cli.test_review import type_in
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 from tests.scaffold.join.existing import CONFIGS, WRITTEN_ON, copy_existing_site
 
 ABOUT_ALL_PAGES = re.compile(r"sitemap\.xml.*|search\.json|search/.*|\.kubefolio-build\.json")
@@ -39,7 +39,7 @@ def read_built(site):
 )
 def test_a_site_gets_the_clusters_pages_and_keeps_its_own(tmp_path, engine, configs):
     site = copy_existing_site(tmp_path, *configs)
-    subprocess.run([sys.executable, "-m", engine, "build", "--strict"], cwd=site.folder, check=True)
+    subprocess.run([*forked(engine), "build", "--strict"], cwd=site.folder, check=True)
     before = read_built(site)
 
     assert "Clúster" in site.succeed("init", "--from", "private.json")
@@ -64,7 +64,7 @@ def test_a_site_gets_the_clusters_pages_and_keeps_its_own(tmp_path, engine, conf
 def test_credentials_are_only_accepted_one_by_one(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("docs/index.md", "# Home\n\n10.9.8.7\n\npassword: Zk8vQ2mXp1\n\npassword: Zk8vQ2mXp2\n")
     assert "docs/index.md:3: a private IP address" in site.succeed("review", "--yes")
     assert read_decisions(tmp_path) is None
@@ -86,7 +86,7 @@ def test_review_says_what_it_cannot_accept_and_a_hook_does_not_double_the_log(tm
     site.write("docs/index.md", "# Home\n\n10.9.8.7 [gone](gone.md)\n\n-----BEGIN PRIVATE KEY-----\n")
     site.write("noisy.py", "import logging\n\nlogging.basicConfig()\n")
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "\nhooks: [noisy.py]\n")
-    command = [sys.executable, "-m", "kubefolio", "review", "--yes"]  # pytest has its own root handler
+    command = [*forked("kubefolio"), "review", "--yes"]  # pytest has its own root handler
     review = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert "docs/index.md:5: a private key. It stops the build. Remove it first" in review.stdout
     assert "INFO:" not in review.stderr

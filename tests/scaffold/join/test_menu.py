@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import subprocess
-import sys
 
 import pytest
 from bs4 import BeautifulSoup
 
 from kubefolio.privacy.scripts import find_scripts
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 
 MATERIAL = ".md-nav--primary .md-nav__link .md-ellipsis"
 SECTION = ["Clúster", "Arquitectura", "Aplicaciones", "Métricas", "Dependencias", "Entrega", "Fiabilidad"]
@@ -36,7 +36,7 @@ def test_the_menu_gets_one_section_in_the_sites_language(tmp_path, engine, theme
         page = BeautifulSoup(site.read("site/index.html"), "html.parser")
         return [entry.get_text(strip=True) for entry in page.select(entries)]
 
-    subprocess.run([sys.executable, "-m", engine, "build"], cwd=tmp_path, check=True, capture_output=True)
+    subprocess.run([*forked(engine), "build"], cwd=tmp_path, check=True, capture_output=True)
     before = read_menu()
     site.succeed("init", "--engine", engine)
     site.succeed("build", "--strict")

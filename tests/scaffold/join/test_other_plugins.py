@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -12,6 +11,7 @@ from mkdocs.config import load_config
 from mkdocs.plugins import BasePlugin
 
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 
 READER = """
 from pathlib import Path
@@ -30,7 +30,7 @@ def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
         def on_page_content(self, _html, *, page, **_others):
             seen.append(Path(page.file.abs_src_path).name)
 
-    SmallSite(tmp_path).configure_small()
+    SmallSite(tmp_path).configure()
     config = load_config(str(tmp_path / "mkdocs.yml"))
     config.plugins["rss"] = Feed()
     build(config)
@@ -49,7 +49,7 @@ def test_a_feed_plugin_only_sees_the_owners_pages(tmp_path):
 )
 def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
     site = SmallSite(tmp_path)
-    site.configure_small(hooks=["mine.py"])
+    site.configure(hooks=["mine.py"])
     site.write("mine.py", code)
     outcome = site.run("build")
     line, _, _last_line = outcome.output.strip().splitlines()
@@ -60,7 +60,7 @@ def test_a_failing_hook_is_named_in_one_line(tmp_path, code):
 
 def test_a_failing_plugin_is_named(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", "site_name: a\nplugins: [{macros: {module_name: gone}}, kubefolio]\n")
     assert "The 'macros' plugin failed with ImportError" in site.refuse("build")
 
@@ -68,9 +68,9 @@ def test_a_failing_plugin_is_named(tmp_path):
 @pytest.mark.slow
 def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small(hooks=["mine.py"])
+    site.configure(hooks=["mine.py"])
     site.write("mine.py", READER)
-    subprocess.run([sys.executable, "-m", "kubefolio", "build"], cwd=tmp_path, check=True)
+    subprocess.run([*forked("kubefolio"), "build"], cwd=tmp_path, check=True)
     paths = [Path(line) for line in site.read("paths.txt").splitlines()]
     assert [path for path in paths if path.name == "index.md"] == [tmp_path / "docs/index.md"]
     assert [path.exists() for path in paths if path.name == "data-index.md"] == [False]
@@ -79,7 +79,7 @@ def test_a_plugin_can_read_each_generated_file_until_the_build_ends(tmp_path):
 @pytest.mark.slow
 def test_a_failing_markdown_extension_names_the_page(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml") + "markdown_extensions: {pymdownx.snippets: {check_paths: true}}")
     site.write("docs/index.md", '--8<-- "gone.md"')
     assert "page 'index.md': Snippet at path 'gone.md'" in site.refuse("build")

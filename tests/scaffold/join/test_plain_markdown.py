@@ -2,7 +2,6 @@
 
 import re
 import subprocess
-import sys
 
 import pytest
 import yaml
@@ -10,6 +9,7 @@ import yaml
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
+from tests.forking import forked
 from tests.scaffold.join.existing import copy_existing_site
 
 PAGE = """# My *home* lab
@@ -42,7 +42,7 @@ def test_the_suggested_claims_fail_on_a_cluster_where_they_are_false(tmp_path):
 
 def test_only_what_was_checked_says_so(tmp_path):
     site = SmallSite(tmp_path)
-    site.configure_small(only=["evidence", "data", "architecture"], hardware=[{"name": "NAS", "model": "<b>Big"}])
+    site.configure(only=["evidence", "data", "architecture"], hardware=[{"name": "NAS", "model": "<b>Big"}])
     site.write("claims.yml", "- {id: a, says: A, stated: no data}\n- {id: b, says: B, measure: nodes.total, expect: 3}")
     site.write("docs/projects/lab.md", f"{PAGE}\n[No intrusions](claim:a)\n")
     site.write("docs/projects/size.md", "# Size\n\n[Three nodes](claim:b)\n")
@@ -72,11 +72,11 @@ def test_only_what_was_checked_says_so(tmp_path):
 )
 def test_a_mistake_in_a_macro_has_its_line(tmp_path, engine, macro, advice):
     site = SmallSite(tmp_path, engine)
-    site.configure_small()
+    site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:", "plugins:\n- macros: {on_error_fail: true}"))
     site.write("docs/index.md", "---\ntitle: Home\n---\n\n{{ 1 + 1 }}\n" + macro)
     # In its own process: the starter's hook, which other tests load, changes the macros plugin for good.
-    command = [sys.executable, "-m", "kubefolio", "build"]
+    command = [*forked("kubefolio"), "build"]
     done = subprocess.run(command, cwd=site.folder, capture_output=True, text=True, check=False)
     assert done.returncode != 0
     line, _, _last_line = (done.stdout + done.stderr).strip().splitlines()
