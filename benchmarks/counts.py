@@ -50,8 +50,8 @@ def list_differences(python: str) -> list[str]:
     return differences
 
 
-def _count_calls(action: str, site: Path) -> int:
-    """Return the function calls of a `build` or a `save`, in a new process that inherits no variable."""
+def _run(site: Path, module: str, action: str, *arguments: str) -> None:
+    """Run a module in a new process that inherits no variable."""
     env = environment_of(site.parent) | {
         "HOME": str(site.parent),
         "PATH": str(BIN),  # without Git
@@ -61,11 +61,16 @@ def _count_calls(action: str, site: Path) -> int:
         "TZ": "UTC",
         "KUBEFOLIO_ALIAS_KEY": "0123456789abcdef" * 4,  # a new key would give other aliases, in another order
     }
-    result = site.parent / "calls"
-    command = [sys.executable, "-m", "benchmarks.profiled", action, str(result)]
+    command = [sys.executable, "-m", module, action, *arguments]
     done = subprocess.run(command, cwd=site, env=env, input="", capture_output=True, encoding="utf-8", check=False)
     if done.returncode:
         raise SystemExit(f"{done.stderr}The {action} ended with {done.returncode}")
+
+
+def _count_calls(action: str, site: Path) -> int:
+    """Return the function calls of a `build` or a `save`."""
+    result = site.parent / "calls"
+    _run(site, "benchmarks.profiled", action, str(result))
     return int(result.read_text("utf-8"))
 
 
@@ -74,7 +79,7 @@ def count_costs() -> dict[str, int]:
     with tempfile.TemporaryDirectory() as temporary:
         site = create_site(APPLICATIONS, Path(temporary))
         demo = copy_example(Path(temporary, "demo"))
-        _count_calls("build", site)  # fills the cache, and compiles the modules
+        _run(site, "kubefolio", "build")  # fills the cache, and compiles the modules
         build_calls = _count_calls("build", site)
         files = sum(path.is_file() for path in (site / "site").rglob("*"))
         return {

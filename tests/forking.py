@@ -18,6 +18,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from contextlib import suppress
 from functools import cache
 from importlib import import_module
 from importlib.machinery import PathFinder
@@ -62,15 +63,22 @@ def _start_server() -> str:
 
 def _accept(listener: socket.socket) -> socket.socket:
     """Return each client's connection, in a process of its own."""
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     while sys.stdin not in select.select([listener, sys.stdin], [], [])[0]:
         connection, _ = listener.accept()
         if os.fork() == 0:
-            signal.signal(signal.SIGCHLD, signal.SIG_DFL)
             listener.close()
             return connection
         connection.close()
+        _reap()
+    _reap()
     os._exit(0)
+
+
+def _reap() -> None:
+    """Collect the forks that have ended. If the system did that, their CPU would be missing from that of the tests."""
+    with suppress(ChildProcessError):
+        while os.waitpid(-1, os.WNOHANG)[0]:
+            pass
 
 
 def _supervise(connection: socket.socket, child: int) -> None:
@@ -86,7 +94,7 @@ def _supervise(connection: socket.socket, child: int) -> None:
     report()  # it may have ended already
     while number := connection.recv(8):
         os.kill(child, int(number))
-    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     os.kill(child, signal.SIGKILL)  # the client was killed
     os._exit(0)
 

@@ -35,5 +35,5 @@ def install_with_pip(source: str | Path, environment: Path, *, locked: bool) -> 
     if locked:
         run(*UV, "pip", "install", "--python", environment, "--require-hashes", "-r", ROOT / "requirements/site.txt")
     only = "--no-index" if locked else "--only-binary=:all:"
-    run(scripts / "pip", "install", "--disable-pip-version-check", only, source)
+    run(scripts / "pip", "install", "--disable-pip-version-check", "--no-compile", only, source)
     return scripts / "kubefolio"
