@@ -3,7 +3,7 @@
 #   docker build --target builder -t portfolio-builder .                              what builds it in the cluster
 # Without SNAPSHOT the site shows the built-in example. 'make pin-images' looks the digests up again.
 ARG PYTHON_IMAGE=docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
-ARG NGINX_IMAGE=docker.io/nginxinc/nginx-unprivileged:1.30.5-alpine
+ARG NGINX_IMAGE=docker.io/nginx/nginx-unprivileged:1.30-alpine
 
 # hadolint ignore=DL3006
 FROM ${PYTHON_IMAGE} AS install

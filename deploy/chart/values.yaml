@@ -53,6 +53,8 @@ collector:
   schedule: 17 * * * *
   # What the snapshot may show: the content of your public.yml.
   public: {}
+  # Push snapshot.age, which has the snapshot and the history, encrypted with the alias key.
+  encrypt: false
 
 gateway:
   # Make an HTTPRoute.
@@ -127,7 +129,7 @@ resourceQuota:
 
 # Images from elsewhere. Change them if you have a mirror.
 images:
-  nginx: docker.io/nginxinc/nginx-unprivileged:1.30.5-alpine
+  nginx: docker.io/nginx/nginx-unprivileged:1.30-alpine
   exporter: docker.io/nginx/nginx-prometheus-exporter:1.5.1@sha256:9f6d963bb2b19d706d401cc3e2c3ea8de2f1c471b96a2156ca45e76f650b1625
   gitSync: registry.k8s.io/git-sync/git-sync:v4.4.2
 # Manifests of your own, such as a SealedSecret.

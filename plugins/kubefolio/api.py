@@ -8,7 +8,6 @@ from os import PathLike
 from pathlib import Path
 
 from kubefolio.core.errors import SnapshotError
-from kubefolio.facts import snapshot as _snapshot
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history import NO_HISTORY
@@ -22,7 +21,9 @@ from kubefolio.model.status.drift import Comparison
 from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.version import Version
+from kubefolio.pipeline.reading import snapshots as _snapshots
 from kubefolio.pipeline.recording.history import read_history
+from kubefolio.privacy import aliases as _aliases
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import try_statements
@@ -58,12 +59,12 @@ __all__ = [
 
 
 def read_snapshot(path: str | PathLike[str]) -> FactSet:
-    """Return the facts in a snapshot of this or an earlier release.
+    """Return the facts in a snapshot of this or an earlier release. An encrypted one needs your alias key.
 
     Raises:
         SnapshotError: the file is missing, damaged, or from a newer release.
     """
-    return _snapshot.read_snapshot(Path(path))
+    return _snapshots.open_snapshot(Path(path), _aliases.AliasSettings()).facts
 
 
 def judge_protections(facts: FactSet, catalogue: Catalogue = CATALOGUE) -> dict[str, Coverage | Missing]:

@@ -288,7 +288,7 @@ def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_publ
 def test_pages_begin_with_a_review_unless_there_was_one():
     run("init", ".", "--name", "Ann", "--from", "../my home.json", "--deploy", "none")
     steps = r"kubefolio review .*\n +kubefolio build .*\n +kubefolio snapshot"
-    assert re.search(steps, run("init", "--deploy", "pages"))
+    assert re.search(steps, run("init", "--deploy", "pages", "--no-encrypt"))
     run("review", "--yes")
     said = run("init", "--deploy", "pages")
     assert "kubefolio snapshot" in said

@@ -81,12 +81,12 @@ def test_pipelines_call_targets_that_exist(path: Path) -> None:
     assert called or path.name in {"image.yml", "build-images.yml"}
 
 
-def test_base_images_are_pinned_by_digest_or_exact_version() -> None:
+def test_base_images_are_pinned_by_digest_or_to_a_branch_of_nginx() -> None:
     text = (ROOT / "Dockerfile").read_text()
     pins = re.findall(r"^ARG \w+_IMAGE=(.+)", text, re.MULTILINE)
     assert len(pins) == 2
     assert pins[1] in (DEPLOY / "chart/values.yaml").read_text(), "the chart's nginx is the one that the image has"
-    assert all(re.fullmatch(r"[\w./-]+:([\w.-]+@sha256:[0-9a-f]{64}|\d+\.\d+\.\d+-\w+)", pin) for pin in pins)
+    assert all(re.fullmatch(r"[\w./-]+:([\w.-]+@sha256:[0-9a-f]{64}|\d+\.\d+-alpine)", pin) for pin in pins)
     written = "".join(one.read_text() for one in TEMPLATES.iterdir())
     assert set(re.findall(r"(?:_IMAGE=|image: )(docker\.io/\S+)", written)) == set(pins)
     assert set(re.findall(r"^FROM (\S+)", text, re.MULTILINE)) == {"${PYTHON_IMAGE}", "${NGINX_IMAGE}", "install"}
@@ -105,7 +105,7 @@ def test_an_image_takes_nginx_conf_from_a_stage_in_which_nginx_has_tested_it(nam
     assert re.search(r"(?s)nginx.conf /etc/nginx/nginx.conf\n.*RUN nginx -e stderr -t\b", stage)
 
 
-NGINX = "docker.io/nginxinc/nginx-unprivileged"
+NGINX = "docker.io/nginx/nginx-unprivileged"
 WITH_NGINX = ("Dockerfile", "deploy/chart/values.yaml", "plugins/kubefolio/assets/deploy/site.Dockerfile.j2")
 
 
@@ -131,7 +131,7 @@ def test_pinning_moves_nginx_to_the_next_stable_branch(tmp_path):
     skopeo.chmod(0o755)
     for _ in range(2):
         subprocess.run([tmp_path / "tools/pin-images"], env={"PATH": f"{tmp_path}:{os.environ['PATH']}"}, check=True)
-    image = f"{NGINX}:1.32.1-alpine"
+    image = f"{NGINX}:1.32-alpine"
     digest = hashlib.sha256(f"docker://{image}".encode()).hexdigest()
     for file in WITH_NGINX:
         assert f"{image}@sha256:{digest}\n" in (tmp_path / file).read_text()

@@ -12,6 +12,7 @@ from kubefolio.scaffold.repository import Repository
 
 _PLUGINS = {".": "[search]", "notes": "[social, git-revision-date-localized]"}
 """The folder of a site in its repository → its plugins."""
+_SNAPSHOTS = {".": "snapshot.json", "notes": "snapshot.age"}
 
 
 def render_all():
@@ -24,7 +25,7 @@ def render_all():
             site.mkdir(exist_ok=True)
             (site / "mkdocs.yml").write_text(f"plugins: {_PLUGINS[folder]}")
             with chdir(site):
-                written = render_pipelines(way, repository, Settings(history="history.jsonl"))
+                written = render_pipelines(way, repository, Settings(history="history.jsonl"), _SNAPSHOTS[folder])
         for path, text in written.items():
             if text not in files.values():
                 files[f"{host}-{way}-{repository.slug}-{Path(path).name}"] = text

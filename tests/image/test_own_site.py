@@ -22,12 +22,13 @@ from tests.model.manifests import deployment, thing
 from tests.real.servers import helm
 from tests.real.servers.registry import running_registry
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import write_own_site
+from tests.scaffold.own_site import follow_advice, write_own_site
 
 pytestmark = test_image.pytestmark
 
-SECRET = f"x{secrets.token_hex(12)}"
+SECRET = f"a{secrets.token_hex(12)}"
 """In a node's name, the alias key, the job's token, and files that a build on the owner's computer would see."""
+KEY = f"{SECRET}{secrets.token_hex(32)}"[:64]
 CLUSTER = [
     thing("v1", "Node", f"/{SECRET}", uid="a", resourceVersion="1"),
     deployment("media/jellyfin", "jellyfin/jellyfin:10.11.3"),
@@ -67,6 +68,7 @@ def run_jobs(computer, site, shop, registry):
         "CI_REGISTRY": registry,
         "CI_REGISTRY_USER": "ci",
         "CI_REGISTRY_PASSWORD": SECRET,
+        "KUBEFOLIO_ALIAS_KEY": KEY,
         "REGISTRY_AUTH_FILE": str(computer.home / "auth.json"),
         "TMPDIR": str(computer.home),
     }
@@ -86,12 +88,14 @@ def pipeline(request, shop, tmp_path_factory):
     shop.download("zensical")
 
     def owner(script):
-        return computer.run(site, "sh", "-ec", script, KUBEFOLIO_ALIAS_KEY=SECRET)
+        return computer.run(site, "sh", "-ec", script, KUBEFOLIO_ALIAS_KEY=KEY)
 
     with running_registry(home / "registry") as registry:
         owner("git init --initial-branch=main; git remote add origin https://gitlab.example.net/ann/notes")
-        owner("kubefolio init --from ../cluster.yaml --yes; kubefolio review --yes; kubefolio snapshot")
-        advice = owner(f"kubefolio init --deploy image --yes --image {registry}/ann/notes")
+        owner("kubefolio init --from ../cluster.yaml --yes; kubefolio review --yes")
+        plain = "--no-encrypt" if request.param == "mkdocs" else ""
+        advice = owner(f"kubefolio init --deploy image {plain} --yes --image {registry}/ann/notes")
+        owner("kubefolio snapshot")
         owner(f"git init --bare ../origin; git remote set-url origin {home}/origin")
         owner("git add .; git commit --message=site; git push origin main")
         owner(f"kubefolio snapshot --private; git config ci.token {SECRET}; echo {SECRET} >alias-key")
@@ -112,22 +116,25 @@ def test_the_image_that_the_job_committed_serves_the_site(pipeline, shop, tmp_pa
         assert b"Three small computers" in urllib3.request("GET", f"{url}/rack/").data
         assert b"jellyfin" in urllib3.request("GET", f"{url}/cluster/applications/media/").data
     assert not (image.root / "src").exists()
-    assert list((image.root / "srv").rglob("snapshot.json")) == []
+    assert list((image.root / "srv").rglob("snapshot.*")) == []
 
 
 def test_the_builder_has_the_owners_plugins_and_builds_from_a_read_only_clone(pipeline, shop):
     image = pipeline.pull(shop, "builder", mode="live", git={"repository": "https://gitlab.example.net/ann/notes"})
     subprocess.run(["git", "clone", "--quiet", pipeline.site, image.root / "git"], check=True)
-    arguments = ("build", "-C", "/git", "--from=snapshot.json", "--into=/tmp/www")
-    command = read_only_command(image, "env", "-i", *image.config["Env"], *image.config["Entrypoint"], *arguments)
+    (snapshot,) = pipeline.site.glob("snapshot.*")
+    variables = (*image.config["Env"], f"KUBEFOLIO_ALIAS_KEY={KEY}")
+    arguments = ("build", "-C", "/git", f"--from={snapshot.name}", "--into=/tmp/www")
+    command = read_only_command(image, "env", "-i", *variables, *image.config["Entrypoint"], *arguments)
     result = subprocess.run(command, capture_output=True, text=True, check=False)
     assert "found nothing private" in result.stdout, result.stderr
 
 
-def test_the_owners_own_dockerfile_builds_with_the_line_that_init_printed(pipeline, shop, tmp_path):
+def test_the_owners_own_dockerfile_builds_with_the_line_that_init_printed(pipeline, shop, tmp_path, monkeypatch):
     subprocess.run(["git", "clone", "--quiet", pipeline.site, tmp_path], check=True)
-    ((old, new),) = re.findall(r"- (RUN .+)\n +\+ (.+)", pipeline.advice)
-    text = (tmp_path / "Dockerfile").read_text().replace(old, new)
+    follow_advice(tmp_path, pipeline.advice)
+    monkeypatch.setenv("KEY", KEY)
+    text = (tmp_path / "Dockerfile").read_text()
     (tmp_path / "Dockerfile").write_text(re.sub(r"FROM \S+", "FROM localhost/base", text))
-    shop.run("bud", *shop.build_options, "--tag=localhost/own", ".", folder=tmp_path)
+    shop.run("bud", *shop.build_options, "--secret=id=alias-key,env=KEY", "--tag=localhost/own", ".", folder=tmp_path)
     assert (shop.open("localhost/own").root / "var/www/notes/cluster/applications/media/index.html").exists()

@@ -11,6 +11,7 @@ from click.testing import CliRunner
 from kubefolio.cli import main
 from kubefolio.core.files import cache_folder
 from tests.real.test_init_deploy import Computer
+from tests.scaffold.own_site import follow_advice, write_own_site
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -96,14 +97,14 @@ def test_the_steps_lead_to_the_address_which_is_looked_up_last(computer):
     assert steps == [f"add {HOST} to DNS"]
 
 
-@pytest.mark.parametrize(("file", "text"), [("snapshot.json", '{"x'), ("docs/more.md", "[x](missing.md)")])
+@pytest.mark.parametrize(("file", "text"), [("snapshot.age", '{"x'), ("docs/more.md", "[x](missing.md)")])
 def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, file, text):
     site = create_site(computer, "--deploy", "pages", "--address", HOST)
     prepare(computer, site, "snapshot", "--from", "../home.json")
     (site / file).write_text(text)
     computer.push(site)
     said, steps = examine(computer, site)
-    assert steps == ["kubefolio build --from snapshot.json"]
+    assert steps == ["kubefolio build --from snapshot.age"]
     assert "Looked up" not in said
 
 
@@ -166,3 +167,19 @@ def test_a_pipeline_for_pages_that_would_publish_the_private_site_fails(computer
     assert "the public site builds" in examine(computer, site)[0]
     replace_in(site / ".github/workflows/site.yml", "KUBEFOLIO_EDITION: public", "")
     assert "site.yml: would publish the private site" in examine(computer, site)[0]
+
+
+def test_the_owners_pipeline_is_led_from_its_lines_to_the_secret_and_the_push(computer):
+    site = computer.home / "notes"
+    write_own_site(site)
+    computer.run(site, "sh", "-ec", "git init; git remote add origin https://github.com/ann/notes")
+    prepare(computer, site, "init", "--from", "../home.json", "--yes")
+    assert examine(computer, site)[1] == ["kubefolio init --deploy own"]
+    prepare(computer, site, "init", "--deploy", "own")
+    prepare(computer, site, "snapshot")
+    follow_advice(site, examine(computer, site)[0])
+    said, steps = examine(computer, site)
+    assert "the public site builds" in said
+    assert "private repository" not in said
+    assert steps[0] == f"gh secret set KUBEFOLIO_ALIAS_KEY < {computer.home}/.local/share/kubefolio/alias-key"
+    assert steps[-1].startswith("git push")

@@ -1,7 +1,10 @@
 """Commands print what the manual shows. `make outputs` corrects the pages."""
 
+import re
+
 import pytest
 
+from kubefolio.api import read_history
 from tests.manual.computer import running_computer
 from tests.manual.replay import GUIDE, is_excerpt, replay
 
@@ -33,6 +36,29 @@ def test_commands_print_what_the_page_shows(page, computer, tmp_path, update_gol
 def test_git_contacts_no_server_even_with_a_cleared_environment(computer):
     _, output = computer.run('env -i PATH="$PATH" git ls-remote https://127.0.0.1:1/infra.git')
     assert "transport 'https' not allowed" in output
+
+
+@pytest.mark.real
+@pytest.mark.slow
+@pytest.mark.timeout(600)
+def test_an_encrypted_snapshot_gives_the_live_site_and_a_new_key_the_same_history(computer, tmp_path):
+    shell = computer.copy_to(tmp_path / "home")
+    history = shell.folder / "history.jsonl"
+    shell.succeed("kubefolio review --yes; kubefolio snapshot snapshot.age")
+    before = read_history(history)[-1]
+    shell.succeed("mv ~/.local/share/kubefolio/alias-key ~/old-key; kubefolio review --old-key ~/old-key")
+    translated = read_history(history)[-1]
+    shell.succeed("rm -r history.jsonl .kubefolio; kubefolio snapshot")
+    anew = read_history(history)[-1]
+    assert before.applications != translated.applications == anew.applications
+    for group in ("uptime", "traffic"):
+        old, kept, new = (
+            set(re.findall(r"\b[0-9a-f]{10}\b", str(getattr(state, group)))) for state in (before, translated, anew)
+        )
+        assert old != kept == new
+
+    shell.succeed("kubefolio build -d ~/live; rm -r .kubefolio; kubefolio build --from snapshot.age -d ~/ci")
+    shell.succeed("diff -rq ~/live ~/ci")
 
 
 @pytest.mark.parametrize(

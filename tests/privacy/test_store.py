@@ -43,6 +43,8 @@ def test_environment_variable_may_point_to_a_mounted_secret(tmp_path: Path, monk
     (tmp_path / "mounted").write_text("a key from a secret\n")
     assert key_of(AliasSettings()) == (b"a key from a secret", [])
     assert (tmp_path / "data/kubefolio/alias-key").read_text().strip().encode() == made
+    assert key_of(AliasSettings(key_file=str(tmp_path / "named")))[0] == b"a key from a secret"
+    (tmp_path / "named").write_text("a key of this site alone")
     assert key_of(AliasSettings(key_file=str(tmp_path / "named")))[0] != b"a key from a secret"
 
 

@@ -9,13 +9,16 @@ import sys
 import tempfile
 from base64 import b64encode
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 import yaml
 
+from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.pipeline.read import read_site
 from tests.deploy.rendered import DEPLOY, NAME, Manifest, containers_of, pod_of, render
 from tests.real.conftest import StartFaultyHttp
 from tests.real.servers import faults
@@ -188,6 +191,30 @@ def test_a_site_built_from_the_branch_shows_the_current_cluster(
     names = {*APPLICATIONS["edge"], *APPLICATIONS["lab"]}
     assert len(pages) >= len(names)
     assert names - pages == {"trial"}, "the collector's public data has aliases for names that aren't software's"
+
+
+@pytest.mark.usefixtures("pushed")
+def test_an_encrypting_collector_takes_over_the_history_and_pushes_one_file(pod: Pod, tmp_path, monkeypatch) -> None:
+    values = {"cluster": "edge", "repository": "https://git.example.net/me/snapshots", "encrypt": True}
+    (job,) = (one for one in render("collector", gitops="", collector=values) if one["kind"] == "CronJob")
+    key = "0123456789abcdef" * 4
+    history = pod.folder / "snapshot/history.jsonl"
+    history.write_text(re.sub(r'(?<="at":")\d+', "2024", history.read_text(), count=1))
+    assert pod.run("push").returncode == 0
+    for _ in range(2):
+        for file in filter(Path.is_file, history.parent.iterdir()):  # each job begins with an empty volume
+            file.unlink()
+        said = [replace(pod, job=job).run(name, KUBEFOLIO_ALIAS_KEY=key) for name in CONTAINERS]
+        assert [one.returncode for one in said] == [0, 0, 0], [one.stderr for one in said]
+    assert pod.git("ls-tree", "--name-only", BRANCH) == "snapshot.age\n"
+
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", key)
+    settings = Settings(snapshot=str(history.with_name("snapshot.age")), history=str(tmp_path / "history.jsonl"))
+    edition = read_site(settings, datetime.now(UTC))
+    past = edition.clusters[0].past
+    assert (past[0].at.year, past[-1].at.date()) == (2024, edition.facts.observed_at.date())
+    assert "edge-node-0" in {known.value for known in edition.known_values}
+    assert "The branch is encrypted" in pod.run("fetch").stderr
 
 
 def namespace(name: str) -> Manifest:

@@ -1,5 +1,7 @@
 """A site from before kubefolio, with its own Dockerfile, nginx.conf, requirements and workflow."""
 
+import re
+
 HOST = "notes.example.net"
 
 _MKDOCS = f"""\
@@ -70,3 +72,14 @@ def write_own_site(folder, engine="mkdocs"):
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text(text)
     return files
+
+
+def follow_advice(folder, printed):
+    """Make the changes that `init` or `doctor` printed, as the owner would by hand."""
+    changes = re.findall(r"^  \S ([^\s:]+):(\d*).*\n(?:    - .*\n)?((?:    \+ .*\n)+)", printed, re.MULTILINE)
+    for name, number, added in reversed(changes):
+        file = folder / name
+        lines = file.read_text().splitlines(keepends=True) if file.exists() else []
+        place = slice(int(number) - 1, int(number)) if number else slice(len(lines), None)
+        lines[place] = [re.sub(r"(?m)^    \+ ", "", added)]
+        file.write_text("".join(lines))

@@ -242,6 +242,7 @@ def test_a_track_record_that_is_added_later_gets_a_warning_about_the_depth():
 
 
 def test_the_owner_gets_the_lines_to_change_in_their_own_build():
+    Path("snapshot.json").touch()
     Path("Dockerfile").write_text("FROM python:3.9-slim\n# mkdocs build\nRUN mkdocs build -s -d /out && ls\n")
     added = [line.strip() for line in init("image").partition("Dockerfile:1")[2].splitlines() if "+ " in line]
     assert added == [

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.engines.sites import SmallSite
 from tests.real.servers import helm
 from tests.scaffold.own_site import HOST, write_own_site
 from tests.scaffold.test_beside import git, load
@@ -67,17 +68,19 @@ def test_a_refused_push_fails_the_job():
 
 
 @pytest.mark.slow
-def test_the_data_come_from_the_only_collector():
+@pytest.mark.parametrize(("snapshot", "flag"), [("snapshot.json", "--no-encrypt"), ("snapshot.age", "--encrypt")])
+def test_the_data_come_from_the_only_collector(snapshot, flag):
+    SmallSite(Path("runner/notes")).succeed("init", flag)
     assert run_step(0).returncode == 0
     assert Path("output").read_text().endswith(f"url=https://{HOST}/\ncollected=\n")
     git("init", "collector")
-    for name in ("snapshot.json", "history.jsonl"):
+    for name in (snapshot, "history.jsonl"):
         Path("collector", name).write_text(f"collected {name}")
     push("collector", "snapshots/home")
 
     assert run_step(0).returncode == 0
     assert Path("output").read_text().endswith("collected=yes\n")
-    for name in ("snapshot.json", "history.jsonl"):
+    for name in (snapshot, "history.jsonl"):
         assert Path("runner/notes", name).read_text() == f"collected {name}"
 
     git("-C", "origin", "branch", "snapshots/edge", "snapshots/home")

@@ -62,7 +62,7 @@ class Forge:
         command = [_PROGRAMS / "act", event, "--workflows=../workflow.yml", "--eventpath=../event.json"]
         command += ["--action-offline-mode", "--no-cache-server", "--container-daemon-socket=-", "--no-skip-checkout"]
         command += [f"--platform={name}=-self-hosted" for name in ("ubuntu-24.04", "ubuntu-latest")]
-        command += ["--secret=GITHUB_TOKEN=invented"]
+        command += ["--secret=GITHUB_TOKEN=invented", f"--secret=KUBEFOLIO_ALIAS_KEY={self._read_key()}"]
         for action in re.findall(r"uses: (\S+)", workflow + (kubefolio / "action.yml").read_text("utf-8")):
             name = action.partition("@")[0]
             folder = kubefolio if name == OWN_ACTION else _write_stand_in(name, work.parent)
@@ -76,6 +76,7 @@ class Forge:
         run(_PROGRAMS / "python3", "-m", "venv", work.parent / "python")
         known = {"CI_REGISTRY": registry, "CI_REGISTRY_USER": "ci", "CI_REGISTRY_PASSWORD": "invented"}
         known |= {"CI_PAGES_URL": PAGES_URL, "CI_PROJECT_DIR": work / ".gitlab-ci-local/builds/pages"}
+        known["KUBEFOLIO_ALIAS_KEY"] = self._read_key()
         command = [INSTALLED / "gitlab/node_modules/.bin/gitlab-ci-local", "--force-shell-executor"]
         command += ["--shell-isolation", "--concurrency=1", "--evaluate-rule-changes=false"]
         command += [f"--variable={name}={value}" for name, value in known.items()]
@@ -83,6 +84,10 @@ class Forge:
         for public in work.glob(".gitlab-ci-local/artifacts/pages/public"):
             public.rename(self.folder / "pages")
         return result
+
+    def _read_key(self):
+        """Return the owner's alias key, which they have set as a secret."""
+        return (self.folder / ".local/share/kubefolio/alias-key").read_text("utf-8").strip()
 
     def _clone(self):
         """Return a clone in the home of a new runner."""

@@ -20,7 +20,7 @@ actions/configure-pages:
   outputs: [base_url]
   run: echo "base_url=$PAGES_URL" >>"$GITHUB_OUTPUT"
 actions/upload-pages-artifact:
-  inputs: {path: ""}
+  inputs: {path: "", include-hidden-files: ""}
   run: cp -R "$INPUT_PATH" "$FORGE/artifact"
 actions/deploy-pages:
   outputs: [page_url]
@@ -36,10 +36,11 @@ docker/login-action:
   inputs: {registry: "", username: "", password: ""}
   run: buildah login --username "$INPUT_USERNAME" --password-stdin "$INPUT_REGISTRY" <<<"$INPUT_PASSWORD"
 docker/build-push-action:
-  inputs: {context: "", file: "", build-args: "", platforms: "", push: "false", provenance: "", tags: ""}
+  inputs: {context: "", file: "", build-args: "", secrets: "", platforms: "", push: "false", provenance: "", tags: ""}
   outputs: [digest]
   run: |
-    buildah bud --file "$INPUT_FILE" ${INPUT_BUILD_ARGS:+--build-arg "$INPUT_BUILD_ARGS"} --tag "$INPUT_TAGS" "$INPUT_CONTEXT"
+    export SECRET="${INPUT_SECRETS#*=}"
+    buildah bud --file "$INPUT_FILE" ${SECRET:+--secret "id=${INPUT_SECRETS%%=*},env=SECRET"} ${INPUT_BUILD_ARGS:+--build-arg "$INPUT_BUILD_ARGS"} --tag "$INPUT_TAGS" "$INPUT_CONTEXT"
     [ "$INPUT_PUSH" = true ] || exit 0
     buildah push --digestfile "$RUNNER_TEMP/digest" "$INPUT_TAGS"
     echo "digest=$(cat "$RUNNER_TEMP/digest")" >>"$GITHUB_OUTPUT"

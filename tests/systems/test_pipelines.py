@@ -141,7 +141,7 @@ def test_pages_get_the_site_at_their_address(host, owner, forge, tmp_path):
 
 @pytest.mark.parametrize("example", list_examples("check"))
 def test_the_guides_check_passes_until_a_claim_is_missed(example, owner, forge, committed):
-    push_site(owner, "github", "pages")
+    push_site(owner, "github", "pages --no-encrypt")
     owner("git push ../origin HEAD:refs/pull/7/merge")
     result = forge.run_github(example.workflow, "pull_request", committed)
     assert result.returncode == 0, result.stdout

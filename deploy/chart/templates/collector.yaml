@@ -1,5 +1,7 @@
 {{- if eq .Values.mode "collector" }}
 {{- $cluster := required "collector.cluster: what does your site call this cluster?" .Values.collector.cluster }}
+{{- $encrypts := .Values.collector.encrypt | default false }}
+{{- $snapshot := ternary "/snapshot/snapshot.age" "/snapshot/snapshot.json" $encrypts }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -52,11 +54,17 @@ spec:
                   elif [ "$?" != 2 ]; then
                     exit 1
                   fi
+                  {{- if not $encrypts }}
+                  if [ -e /snapshot/snapshot.age ]; then
+                    echo "The branch is encrypted. Set collector.encrypt: true, or delete it and lose its history" >&2
+                    exit 1
+                  fi
+                  {{- end }}
               {{- include "kubefolio.push" (dict "root" . "cluster" $cluster "readOnly" false) | nindent 14 }}
             - name: collect
               image: {{ include "kubefolio.image" . }}
               {{- include "kubefolio.container" . | nindent 14 }}
-              args: [snapshot, -C, /options, /snapshot/snapshot.json]
+              args: [snapshot, -C, /options, {{ $snapshot }}]
               env:
                 - name: KUBEFOLIO_HISTORY
                   value: /snapshot/history.jsonl
@@ -79,12 +87,12 @@ spec:
               args:
                 - |
                   # One commit without a parent, made of these files alone: what was pushed before isn't pushed again.
-                  date="@$(stat -c %Y /snapshot/snapshot.json) +0000"
+                  date="@$(stat -c %Y {{ $snapshot }}) +0000"
                   export GIT_AUTHOR_DATE="$date" GIT_COMMITTER_DATE="$date"
                   # An empty repository has no ID that would tell its hash, so Git has to try.
                   for hash in sha1 sha256; do
                     cd "$(mktemp -d)"
-                    cp /snapshot/snapshot.json /snapshot/history.jsonl .
+                    cp {{ $snapshot }}{{ if not $encrypts }} /snapshot/history.jsonl{{ end }} .
                     git init --quiet --object-format="$hash"
                     git add .
                     git commit --quiet --message "facts of $CLUSTER"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
@@ -27,7 +28,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.past.hidden_versions import rename_lines
 from kubefolio.facts.past.history import History, State, drop_unseen, find_counterpart
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
-from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, read_snapshot
+from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, is_encrypted
 from kubefolio.integrations import KINDS
 from kubefolio.measures import load_catalogue
 from kubefolio.measures.base import format_value
@@ -40,12 +41,15 @@ from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.read import choose_name_filter, collect, read_example
 from kubefolio.pipeline.reading.last_data import keep_last_data
-from kubefolio.pipeline.recording.history import read_example_history, skim_history
+from kubefolio.pipeline.reading.snapshots import open_snapshot, parse_snapshot
+from kubefolio.pipeline.recording.history import read_example_history, skim_collected, skim_history
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.rendering.components.unread import describe_unread
+from kubefolio.scaffold.record import name_snapshot
+from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 
 HEALTH = {
@@ -97,7 +101,7 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     """See what changed between two dates, snapshots or commits: by default, between the last snapshot and now.
 
     Commits of your GitOps repository are compared by what they'd deploy. For example, run `kubefolio diff main` in
-    the repository's folder.
+    the repository's folder. With --from snapshot.age, commits are compared by the snapshots that they have.
     """
     settings = load_settings(CONFIG)
     with working("Reading"):
@@ -151,14 +155,22 @@ def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
 
 
 def _read_both(settings: Settings, *names: str | None) -> list[Side]:
-    kinds = {not (DAY.fullmatch(name) or name.endswith(".json") or Path(name).is_file()) for name in names if name}
+    kinds = {
+        not (DAY.fullmatch(name) or name.endswith((".json", ".age")) or Path(name).is_file()) for name in names if name
+    }
     if len(kinds) > 1:
         raise SettingsError("Compare two commits, or two dates or snapshots.")
-    of_git = True in kinds
-    read = [
-        _read_commit(settings, side_name) if of_git else _read(settings, side_name, at)
-        for at, side_name in enumerate(names)
-    ]
+    snapshot = Path(settings.snapshot or name_snapshot())
+    has_commits = True in kinds
+    # A commit is the GitOps repository's, unless the site has none, and has a snapshot that Git can't compare.
+    of_git = has_commits and bool(settings.sources.gitops or not is_encrypted(snapshot))
+    read: list[FactSet | State]
+    if of_git:
+        read = [_read_commit(settings, name) for name in names]
+    elif has_commits:
+        read = [_read_committed_snapshot(settings, snapshot, name) for name in names]
+    else:
+        read = [_read(settings, name, place) for place, name in enumerate(names)]
     read = [_add_statements(side, settings) if isinstance(side, FactSet) else side for side in read]
     if of_git and not any(
         isinstance(read_side, FactSet) and seen(read_side.declared_applications) for read_side in read
@@ -166,12 +178,13 @@ def _read_both(settings: Settings, *names: str | None) -> list[Side]:
         raise SettingsError("Found no applications of Argo CD or Flux. Name your GitOps repository: --from FOLDER")
     shown = [side for side in read if isinstance(side, FactSet)]
     has_day = len(shown) < len(read)
-    is_demo = any(facts.example for facts in shown) or (has_day and not Path(settings.history).exists())
+    is_demo = any(facts.example for facts in shown) or (
+        has_day and settings.is_example and not Path(settings.history).exists()
+    )
     if is_demo or not (has_day or any(facts.edition == "public" for facts in shown)):
         return [_take_side(side, has_day=has_day) for side in read]
-    snapshot = Path(settings.snapshot or PUBLIC_FILE)
     if not shown and snapshot.is_file():  # it says which names are public, as it does for a build
-        shown.append(read_snapshot(snapshot))
+        shown.append(open_snapshot(snapshot, settings.aliases).facts)
     redactor = make_redactor(settings, tuple(shown), ignore)
     redacted = {id(facts): redactor.redact(facts) for facts in shown}  # only then is it known what's hidden
     sides: list[Side] = []
@@ -237,7 +250,7 @@ def _describe_limits(before: Side, after: Side, rows: list[Row]) -> list[str]:
 def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
     """Return a day of the history, or a snapshot. Without a name: first the last snapshot, then the live cluster."""
     if name and DAY.fullmatch(name):
-        past = skim_history(settings.history) or (read_example_history() if settings.is_example else ())
+        past = _read_past(settings)
         days = {entry.at.date().isoformat(): entry for entry in past}
         if name in days:
             return days[name]
@@ -251,10 +264,30 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
         return facts
     kept = (
         candidate
-        for candidate in (settings.snapshot, PUBLIC_FILE, PRIVATE_FILE)
+        for candidate in (settings.snapshot, name_snapshot(), PRIVATE_FILE)
         if candidate and Path(candidate).exists()
     )
-    return read_snapshot(Path(name or next(kept, PUBLIC_FILE)))
+    return open_snapshot(Path(name or next(kept, name_snapshot())), settings.aliases).facts
+
+
+def _read_past(settings: Settings) -> History:
+    if settings.snapshot and is_encrypted(settings.snapshot) and not settings.sources.is_live:
+        collected = open_snapshot(Path(settings.snapshot), settings.aliases).history
+        if collected:
+            return skim_collected(collected)
+    past = skim_history(settings.history)
+    return read_example_history() if settings.is_example and not past else past
+
+
+def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None) -> FactSet:
+    """Return the snapshot that a commit has, or without a commit, the one on disk."""
+    if not commit:
+        return open_snapshot(file, settings.aliases).facts
+    for name in (file.name, PUBLIC_FILE):  # the commit may be from before it was encrypted
+        with suppress(SourceError):
+            data = git.run(file.absolute().parent, ["cat-file", "blob", f"{commit}:./{name}"], timeout_s=30)
+            return parse_snapshot(data, f"{commit}:{name}", settings.aliases).facts
+    raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: git log -- {file.name}")
 
 
 def _read_live(settings: Settings, warn: Warn) -> FactSet:

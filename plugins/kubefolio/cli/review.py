@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from pathlib import Path
 
 import click
 import msgspec
@@ -18,8 +19,10 @@ import msgspec
 from kubefolio.cli.check import find_private_names
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.reviewing.alias_labels import explain_labels
+from kubefolio.cli.reviewing.key_change import change_key
 from kubefolio.cli.reviewing.review_audit import review_audit
 from kubefolio.cli.reviewing.review_text import Manner, review_text
+from kubefolio.cli.reviewing.undone_aliases import warn_of_undone_aliases
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import CHOSEN, Finding, count, read_key, show, split_keys
 from kubefolio.config.load import load_settings
@@ -29,12 +32,13 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.terminal import plain
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import DEPLOYED, refuse_unread
-from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.edition import list_published, make_redactor
 from kubefolio.pipeline.own_pages.mentions import find_mentions
 from kubefolio.privacy.decisions import FILE, write_decisions
 from kubefolio.privacy.names import Names
 from kubefolio.privacy.review import Group, list_groups, make_decisions
+from kubefolio.scaffold.record import name_snapshot
 
 ANSWERS = {"p": "publish", "a": "alias", "h": "hide"}
 COLOURS = {"publish": "green", "alias": "blue", "hide": "bright_black", "decide": "yellow"}
@@ -69,9 +73,20 @@ class Row:
 @click.option("--yes", "-y", is_flag=True, help="Accept all suggestions. Other names keep their aliases.")
 @click.option("--accept-text", is_flag=True, help="Publish all findings in your own text, except credentials.")
 @click.option("--labels", is_flag=True, help='Only print the private names behind labels such as "Worker 1".')
+@click.option(
+    "--old-key",
+    type=click.Path(exists=True, dir_okay=False, path_type=Path),
+    help="Change to a new alias key, and keep your choices. FILE has the old key, or its aliases.json.",
+)
 @click.pass_context
 def review_command(
-    ctx: click.Context, *, everything: bool, yes: bool, accept_text: bool = False, labels: bool = False
+    ctx: click.Context,
+    *,
+    everything: bool,
+    yes: bool,
+    accept_text: bool = False,
+    labels: bool = False,
+    old_key: Path | None = None,
 ) -> None:
     """Choose which names may be public, and save that in public.yml. All other names stay private.
 
@@ -79,6 +94,8 @@ def review_command(
     and pick the protections that visitors see.
     """
     need_site(FROM)
+    if old_key:
+        ctx.exit(show(change_key(old_key)))
     if labels:
         ctx.exit(show(explain_labels()))
     with override(edition="private"):
@@ -105,7 +122,8 @@ def review_command(
     if not findings and not (asks and about_audit):
         where = "Run this where the cluster can be read:\nkubefolio review --from home"
         raise SettingsError(f"The snapshot only has aliases. {where}")
-    ctx.exit(show([*findings, *about_audit, *find_private_names(known, names)]))
+    in_git = warn_of_undone_aliases(settings, names) if names else ()
+    ctx.exit(show([*findings, *about_audit, *in_git, *find_private_names(known, names)]))
 
 
 def _review_names(
@@ -130,7 +148,9 @@ def _review_names(
     choice = msgspec.structs.replace(decisions.names, publish=published)
     write_decisions(msgspec.structs.replace(decisions, names=choice), CONFIG.parent)
     text = f"Saved {FILE}: {_sum_up(groups)}\nNo private name is in it, so you can commit it."
-    step = "kubefolio snapshot" if (CONFIG.parent / PUBLIC_FILE).exists() else "kubefolio build"
+    step = (
+        "kubefolio snapshot" if is_encrypted(name_snapshot()) or Path(name_snapshot()).exists() else "kubefolio build"
+    )
     return [Finding("ok", text, next=step), *(() if asks else _mention_withheld_hosts(groups))]
 
 

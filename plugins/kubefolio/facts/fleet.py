@@ -30,6 +30,8 @@ class Cluster:
     """The history's last two states, before this build replaced today's."""
     has_real_names: bool = True
     """Whether this build read the real name of every application, and so can tell that a name is wrong."""
+    collected_history: str = ""
+    """The text of the history that came in a collector's encrypted snapshot."""
 
 
 Fleet = tuple[Cluster, ...]

@@ -39,8 +39,8 @@ from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.decisions import EVERYTHING, Decisions
 from kubefolio.privacy.hosts import LISTS, Publisher, url_host
 from kubefolio.privacy.key_check import check_key
-from kubefolio.privacy.known import KnownIndex, KnownValue
-from kubefolio.privacy.names import Names, in_repository
+from kubefolio.privacy.known import KnownIndex, KnownValue, ScanNames
+from kubefolio.privacy.names import Names, in_repository, key_of
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.unapproved import drop_our_words, is_home_of_software, list_unapproved
 from kubefolio.sources.gitops.files import git
@@ -67,6 +67,8 @@ class Edition:
     """Returns the public name of something in the history."""
     hidden_software: tuple[KnownValue, ...] = ()
     """What only hidden applications run."""
+    stored_unapproved: tuple[str, ...] = ()
+    """The unapproved names that came with an encrypted snapshot."""
 
     @property
     def decisions(self) -> Decisions:
@@ -85,8 +87,33 @@ class Edition:
             return private
         private = tuple(known for known in private if not is_home_of_software(known, self.names))
         listed = {known.value for known in private}
-        unapproved = list_unapproved(self.names, written)
+        unapproved = list_unapproved(self.names, written, self.stored_unapproved)
         return (*private, *(known for known in unapproved if known.value not in listed))
+
+    def export_names(self) -> ScanNames:
+        """Return what a scan elsewhere has to look for. `private_values` stay here: they can be passwords."""
+        if not self.names:
+            return ScanNames()
+        private = (known for known in self.known_values if known.kind != "value")
+        unapproved = list_unapproved(self.names, stored=self.stored_unapproved)
+        return ScanNames(
+            tuple(known for known in private if not is_home_of_software(known, self.names)),
+            tuple(known.value for known in unapproved),
+            self.hidden_software,
+        )
+
+    def add_names(self, stored: ScanNames) -> Edition:
+        """Return the edition that also looks for a snapshot's names, apart from those published since."""
+        if not self.names:
+            return self
+        published = {name.lower() for name in self.decisions.names.publish if not self.names.is_kept_private(name)}
+        skipped = published | {known.value for known in self.known_values}
+        return replace(
+            self,
+            known_values=(*self.known_values, *(known for known in stored.private if known.value not in skipped)),
+            hidden_software=(*self.hidden_software, *stored.hidden_software),
+            stored_unapproved=(*self.stored_unapproved, *stored.unapproved),
+        )
 
     def sign(self, cluster: KubernetesSettings, content: bytes) -> bytes:
         """Return the cluster's signature of this content."""
@@ -133,7 +160,8 @@ def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn) -> Edit
     for notice in redactor.list_notices():
         warn(notice)
     refuse_unapproved(public, redactor.names)
-    return Edition((Cluster("", public),), names=redactor.names, recall=redactor.recall)
+    clusters = (Cluster("", public),)
+    return Edition(clusters, redactor.known_values, redactor.names, redactor.recall, redactor.hidden_software)
 
 
 def make_name_filter(settings: PublishingOptions, facts: FactSet, warn: Warn) -> NameFilter:
@@ -239,11 +267,23 @@ def _list_private_values(settings: PrivacyOptions) -> tuple[str, ...]:
 def write_aliases(settings: PrivacyOptions, redactor: Redactor, warn: Warn) -> None:
     """Write the owner's table of aliases; at the default path, a failure is only a warning."""
     try:
-        write_table(redactor.aliases.table(), table_path(settings.aliases))
+        write_table(_list_aliases(redactor), table_path(settings.aliases))
     except SettingsError as error:
         if settings.aliases.table:
             raise
         warn(str(error))
+
+
+def _list_aliases(redactor: Redactor) -> dict[str, str]:
+    """Return the aliases of the site with their names, and those that only `public.yml` has, for a change of key."""
+    names = redactor.names
+    table = redactor.aliases.table()
+    shown = set(table.values())
+    listed = names.private_aliases.union(names.decisions.domains.alias)
+    for name in (*names.own, *names.found["hosts"]) if listed else ():
+        if names.alias_of(name) in listed and key_of(name) not in shown and not ALIAS.search(name):
+            table[names.alias_of(name)] = key_of(name)
+    return table
 
 
 def list_site_problems(edition: Edition) -> tuple[str, ...]:

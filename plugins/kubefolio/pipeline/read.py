@@ -38,8 +38,8 @@ from kubefolio.pipeline.options import CollectingOptions
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.fallback import (
     fall_back,
-    read_fallback,
-    read_untracked,
+    open_fallback,
+    open_untracked,
 )
 from kubefolio.pipeline.reading.last_data import keep_last_data, recall_other_data
 from kubefolio.pipeline.reading.live import read_sources
@@ -52,6 +52,7 @@ from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.pipeline.stated.name_filter import ALL_NAMES, NameFilter
 from kubefolio.pipeline.stated.stated_names import has_real_names
 from kubefolio.pipeline.stated.statements import add_statements
+from kubefolio.privacy.known import ScanNames
 from kubefolio.privacy.redact import Redactor
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
@@ -67,6 +68,8 @@ class _Unredacted:
     """The facts of its snapshot, if something live failed."""
     last_data: tuple[FactSet, ...] = ()
     """What the site doesn't show during an outage. Its private names must still stay out of the owner's pages."""
+    stored_names: ScanNames | None = None
+    """From its encrypted snapshot."""
 
     @property
     def fact_sets(self) -> tuple[FactSet, ...]:
@@ -110,6 +113,7 @@ def read_site(
         last_data = chain.from_iterable(unredacted.last_data for unredacted in read)
         redactor = make_redactor(settings, (*fact_sets, *last_data), warn)
     edition = Edition(tuple(_prepare(unredacted, redactor, settings.software, warn) for unredacted in read))
+    stored_names = [unredacted.stored_names for unredacted in read if unredacted.stored_names]
     read.clear()  # the histories can use the memory of the private facts
     refuse_worse_site(edition.clusters, policy)
 
@@ -117,6 +121,8 @@ def read_site(
         edition = Edition(
             edition.clusters, redactor.known_values, redactor.names, redactor.recall, redactor.hidden_software
         )
+        for stored in stored_names:
+            edition = edition.add_names(stored)
         if not edition.facts.example:
             write_aliases(settings, redactor, warn)
             for notice in redactor.list_notices():
@@ -172,7 +178,9 @@ def _read_cluster(
     """Read the cluster of this name; the only one has none."""
     own = settings.of_cluster(name) if name else settings
     warn = _prefix_warnings(name, warn)
+    snapshot = None
     fallback = None
+    history = ""
     last_data: tuple[FactSet, ...] = ()
     is_starting = False
     if own.sources.is_live:
@@ -189,11 +197,14 @@ def _read_cluster(
             warn(Remark(text) if isinstance(text, SourceProblem) and text.source in summed_up else text)
         if own.snapshot:
             with _reading_snapshot(warn, is_needed=not (name or policy.stays_online)):
-                fallback = read_fallback(Path(own.snapshot), facts)
+                snapshot = open_fallback(Path(own.snapshot), facts, own.aliases)
+                fallback = snapshot.facts if snapshot else None
     elif own.snapshot:
         facts = unread(NO_SNAPSHOT)
         with _reading_snapshot(warn, is_needed=not name):
-            facts = read_untracked(Path(own.snapshot))
+            snapshot = open_untracked(Path(own.snapshot), own.aliases)
+            facts = snapshot.facts
+            history = snapshot.history
     else:
         facts = read_example()
 
@@ -208,8 +219,9 @@ def _read_cluster(
         own.sources.is_live,
         is_site_starting=is_starting,
         has_real_names=has_real_names(facts),
+        collected_history=history,
     )
-    read = _Unredacted(cluster, fallback, last_data)
+    read = _Unredacted(cluster, fallback, last_data, snapshot.names if snapshot else None)
     if name:
         try:
             _refuse_other_cluster(name, settings.clusters[name].id, read.fact_sets)

@@ -37,7 +37,8 @@ if TYPE_CHECKING:  # these import the pages, which a collector doesn't need
     from kubefolio.rendering.portfolio.blocks import Portfolio
 
 WITHOUT_CLUSTER = (
-    "Where the cluster is out of reach, as in CI, add --from snapshot.json. To save that file: kubefolio snapshot"
+    "Where the cluster is out of reach, as in CI, add --from snapshot.json, or snapshot.age if it's encrypted. "
+    "To save that file: kubefolio snapshot"
 )
 
 

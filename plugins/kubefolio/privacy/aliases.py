@@ -73,6 +73,10 @@ class Aliases:
             letters += ALPHABET[index]
         return f"{kind}-{letters}" + (".example" if kind in HOSTS else "")
 
+    def identify_key(self) -> str:
+        """Return what stands for the key in `public.yml`."""
+        return self.code("the key of these aliases").replace("name", "key")
+
     def fingerprint(self, value: str) -> str:
         """Return a keyed hash of a value, which can't be matched with its alias."""
         return hmac.digest(self._key, f"fingerprint:{value}".encode("utf-8", "replace"), hashlib.sha256).hex()[:10]
@@ -114,6 +118,11 @@ def has_key(settings: AliasSettings) -> bool:
     return bool(_read_variable(settings).strip()) or os.path.exists(key_path(settings))  # noqa: PTH110  # never raises
 
 
+def is_key_empty(settings: AliasSettings) -> bool:
+    """Return whether the key's file is empty, which is what Docker mounts for a secret that CI doesn't have."""
+    return not _read_variable(settings).strip() and not key_path(settings).stat().st_size
+
+
 def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
     """Return the key of the aliases from the environment, else from a file that's created if needed.
 
@@ -149,9 +158,10 @@ def _make_key(path: Path) -> None:
 
 
 def key_path(settings: AliasSettings) -> Path:
-    """Return the path of the key file: the one in the settings, a mounted one, or the default."""
+    """Return the path of the key file: the one in the settings, a mounted one if that is missing, or the default."""
     mounted = _read_variable(settings, KEY_FILE)
-    if not settings.key_file and mounted and Path(mounted).exists():
+    has_own = settings.key_file and os.path.exists(settings.key_file)  # noqa: PTH110  # never raises
+    if not has_own and mounted and Path(mounted).exists():
         return Path(mounted)
     return Path(settings.key_file) if settings.key_file else data_folder() / "alias-key"
 

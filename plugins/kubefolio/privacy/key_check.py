@@ -33,7 +33,8 @@ def describe_other_key(names: Names) -> str:
     if names.decisions.key:
         return (
             f"This computer has another alias key, so {private} in {FILE} can't be found.\n{restore}\n"
-            f"If the key is lost, delete {FILE} and choose again: kubefolio review"
+            "To use this key instead, name the old one, or its aliases.json: kubefolio review --old-key FILE\n"
+            f"If both are lost, delete {FILE} and choose again: kubefolio review"
         )
     return (
         f"This computer may have another alias key: {private} in {FILE} can't be found.\n{restore}\n"

@@ -91,6 +91,15 @@ class KnownValue(msgspec.Struct, frozen=True, order=True):
     """A field such as `nodes.name`, or `private_values`."""
 
 
+class ScanNames(msgspec.Struct, frozen=True):
+    """What the scan looks for in a cluster's site. Public facts don't have it, so an encrypted snapshot does."""
+
+    private: tuple[KnownValue, ...] = ()
+    unapproved: tuple[str, ...] = ()
+    """Names that the owner's own pages may have."""
+    hidden_software: tuple[KnownValue, ...] = ()
+
+
 # --- find them in facts
 
 

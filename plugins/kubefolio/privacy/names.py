@@ -178,7 +178,7 @@ class Names:
         self.decisions = decisions
         self.approved = frozenset(approved)
         self.found = found
-        self.key = aliases.code("the key of these aliases").replace("name", "key")
+        self.key = aliases.identify_key()
         """The fingerprint of the alias key."""
         self.show = remember_recent(self._show)
         self.spellings: dict[str, str] = {}

@@ -21,9 +21,12 @@ _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:i
 _SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))
 
 
-def list_unapproved(names: Names, written: Iterable[str] = ()) -> tuple[KnownValue, ...]:
-    """Return the unapproved names that no generated file may have. `written` are the owner's own texts."""
-    keys: set[str] = set()
+def list_unapproved(names: Names, written: Iterable[str] = (), stored: Iterable[str] = ()) -> tuple[KnownValue, ...]:
+    """Return the unapproved names that no generated file may have. `written` are the owner's own texts.
+
+    `stored` are the names that were unapproved when an encrypted snapshot was saved.
+    """
+    keys = {key for key in stored if not names.is_public(key)}
     approved: list[str] = []
     for name, parts in names.own.items():
         if names.is_public(name):

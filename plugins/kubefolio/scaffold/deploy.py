@@ -18,6 +18,8 @@ from kubefolio.scaffold.repository import find_repository, name_image, run, to_h
 from kubefolio.scaffold.starter import read_support_files
 from kubefolio.scaffold.values import Target, render_settings
 
+WITH_CHART = ("argocd", "image")
+"""The ways in which our chart runs the site."""
 _NO_ACCOUNT = "your-name"
 _ATTRIBUTES = "vendor/.gitattributes"
 _KEEP_LF = """# kubefolio's script and chart need LF, whatever core.autocrlf says.
@@ -41,7 +43,7 @@ class Changes:
     """The Git remote, if it replaced the URL in `deploy/`."""
 
 
-def build_files(way: str, target: Target) -> dict[str, bytes]:
+def build_files(way: str, target: Target, snapshot: str = "") -> dict[str, bytes]:
     """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`."""
     layout.refuse_other_encodings()
     repository = find_repository()
@@ -49,22 +51,22 @@ def build_files(way: str, target: Target) -> dict[str, bytes]:
     wheel_path, wheel = vendor.pack_wheel()
     requirements = render_requirements(wheel_path, wheel)
 
-    texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")))
+    texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")), snapshot)
     gitlab_ci = (repository.root / layout.GITLAB_CI).as_posix()
-    if repository.is_gitlab and not Path(gitlab_ci).exists():
+    if way != "own" and repository.is_gitlab and not Path(gitlab_ci).exists():
         texts.setdefault(gitlab_ci, f"include:\n  - {repository.locate(layout.find_pipeline(repository, way))}\n")
     if Path(".schemas").is_dir() or Path("hooks/macro_errors.py").exists():  # other sites have hooks of their own
         texts |= {path: text for path, text in read_support_files().items() if Path(path).parent.is_dir()}
     texts[find_requirements()] = requirements
     if not Path(_ATTRIBUTES).exists():  # vendor/ may have the owner's files too
         texts[_ATTRIBUTES] = _KEEP_LF
-    if way != "pages":
+    if way in WITH_CHART:
         target = replace(target, image=target.image or choose_image(repository))
         texts |= render_settings(target, name_release(target.facts), repository.url, repository.folder, way)
 
     files = {path: text.encode() for path, text in texts.items()}
     files[wheel_path] = wheel
-    if way != "pages" or Path(vendor.CHART).exists():
+    if way in WITH_CHART or Path(vendor.CHART).exists():
         files |= vendor.copy_chart(wheel + requirements.encode() + _foresee_dockerfile(files))
     return files
 
@@ -97,7 +99,7 @@ def _guess_remote(root: Path) -> str:
     return f"https://github.com/{account}/{name}"
 
 
-def update_site(files: dict[str, bytes]) -> Changes:
+def update_site(files: dict[str, bytes], *, snapshot: str = "", has_own_pipeline: bool = False) -> Changes:
     """Replace `vendor/`, add missing files, and refresh those that the owner didn't change."""
     record = read_record()
     vendored = [path for path in files if path.startswith("vendor/")]
@@ -114,7 +116,10 @@ def update_site(files: dict[str, bytes]) -> Changes:
     merged = {layout.find_application(), layout.find_values(), REQUIREMENTS}
     digests = {digest_of(others[path]) for path in others.keys() - merged}
     requirements = tuple(line.requirement for line in read_lock())
-    written[RECORD] = encode_record(Record(tuple(sorted(digests.union(record.digests))), requirements, url))
+    all_digests = tuple(sorted(digests.union(record.digests)))
+    written[RECORD] = encode_record(
+        Record(all_digests, requirements, url, snapshot or record.snapshot, has_own_pipeline)
+    )
     write_together(written)
     vendor.remove_stale(files)
     return replace(changes, repository=url) if followed else changes

@@ -8,19 +8,35 @@ from pathlib import Path, PurePosixPath
 
 from kubefolio.config.overrides import EDITION, FROM
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.snapshot import PUBLIC_FILE
-from kubefolio.scaffold.layout import is_ours, list_own_pipelines, read_if_there
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
+from kubefolio.scaffold.existing_pipelines import PIPELINES
+from kubefolio.scaffold.key_passing import (
+    OUR_BUILD,
+    Lines,
+    find_instruction,
+    join_continued,
+    mount_key,
+    pass_in_workflow,
+    pass_to_commands,
+)
+from kubefolio.scaffold.layout import is_ours, read_if_there
+from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository
 
+_VARIABLES = r"(?P<variables>(?:\b[A-Z_]+=\S+ +)*)"
 _BUILD = re.compile(
+    rf"{_VARIABLES}"
     r"(?:(?:uvx|(?:uv|poetry|pipenv|pipx|docker) run) [^&;|]*?|\S*python3? -m )?"
     r"(?:[\w./-]*/)?(?:mkdocs(?:-material)?|properdocs|zensical) build(?P<options>(?: +[^\s&;|\\#]+)*)"
 )
 """A build with what starts it."""
-_DEPLOY = re.compile(r"(?:python3? -m )?(?:mkdocs gh-deploy|mike deploy)\b")
+_DEPLOY = re.compile(rf"{_VARIABLES}(?:\w+ run |python3? -m )?(?P<command>mkdocs gh-deploy|mike deploy)\b")
 _NO_COMMAND = re.compile(r"\s*(#|(- )?name:)")
 _OLD_PYTHON = re.compile(r"(python:|python-version: *[\"']?)3\.(?:[6-9]|10)\b(?:\.\d+)?")
-_COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? ", re.MULTILINE)
+_ENDS_OF_TEXTS = (".dockerignore", ".md", ".txt")
+_SNAPSHOT = re.compile(rf"(?<![\w-])({re.escape(PUBLIC_FILE)}|{re.escape(ENCRYPTED_FILE)})\b")
+_HAS_SOURCE = re.compile(rf"{FROM}|(?i:kubeconfig)")
+_COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? |--mount=type=bind", re.MULTILINE)
 
 
 @frozen
@@ -33,46 +49,115 @@ class LineChange:
     new: str
 
 
-def list_line_changes(repository: Repository, command: str, site_dir: str) -> Iterator[LineChange]:
+def is_dockerfile(file: Path) -> bool:
+    return "Dockerfile" in file.name or file.name == "Containerfile"
+
+
+def read_code(file: Path) -> str:
+    """Return a file's text with empty lines in place of comments, and of the names of steps."""
+    return "\n".join("" if _NO_COMMAND.match(line) else line for line in read_if_there(file).splitlines())
+
+
+def list_own_files(repository: Repository) -> list[Path]:
+    """Return the owner's Dockerfiles, followed by their pipelines. Outside the site's folder, they must name it."""
+    files = {*Path().glob("*Dockerfile*"), *Path().glob("Containerfile")}
+    files.update(file for file in Path().glob("*/*Dockerfile*") if not file.with_name("mkdocs.yml").exists())
+    for pattern in PIPELINES:
+        for file in repository.root.glob(pattern):
+            if not repository.slug or repository.folder in read_if_there(file):
+                files.add(file)
+    own = (file for file in files if not (is_ours(file) or file.name.endswith(_ENDS_OF_TEXTS)))
+    return sorted(own, key=lambda file: (not is_dockerfile(file), file))
+
+
+def list_own_builds(repository: Repository) -> list[Path]:
+    """Return the owner's files that build the site, with kubefolio or without."""
+    commands = (_BUILD, _DEPLOY, OUR_BUILD)
+    return [file for file in list_own_files(repository) if any(each.search(read_code(file)) for each in commands)]
+
+
+def runs_kubefolio(file: Path) -> bool:
+    """Return whether the owner has changed their build to use kubefolio."""
+    code = read_code(file)
+    return FROM in code or bool(OUR_BUILD.search(code))
+
+
+def list_line_changes(
+    repository: Repository, command: str, site_dir: str, *, needs_key: bool = False
+) -> Iterator[LineChange]:
     """Yield the lines that have to change. `command` installs kubefolio and builds into `site_dir`."""
-    dockerfiles = sorted({*Path().glob("*Dockerfile*"), *Path().glob("Containerfile")})
-    for file in (*dockerfiles, *list_own_pipelines(repository)):
+    builds = list_own_builds(repository)
+    dockerfiles = [repository.locate(str(file)) for file in builds if is_dockerfile(file)]
+    for file in list_own_files(repository):
         text = read_if_there(file)
-        is_of_other_site = repository.slug and file not in dockerfiles and repository.folder not in text
-        if is_ours(file) or is_of_other_site or not (_BUILD.search(text) or _DEPLOY.search(text)):
-            continue
+        code = read_code(file)
         lines = dict(enumerate(text.splitlines(), 1))
-        changed = {number: _change_line(line, command, site_dir) for number, line in lines.items()}
-        if file in dockerfiles and not _COPIES_ALL.search(text) and (number := _find_run(lines)):
-            changed[number] = f"COPY . .\n{changed[number]}"
+        changed = dict(lines)
+        commands = [number for number, line in lines.items() if not _NO_COMMAND.match(line)]
+        for number in commands if file in builds else ():
+            changed[number] = _change_line(_complete_ours(lines, number, code, command), code, command, site_dir)
+        for number in commands if "kubefolio" in code.lower() else ():
+            changed[number] = _SNAPSHOT.sub(name_snapshot(), changed[number])
+        if is_dockerfile(file):
+            _prepare_instructions(changed, commands, needs_key=needs_key)
+        elif needs_key:
+            pass_to_commands(changed, commands, dockerfiles)
+            pass_in_workflow(text, changed, dockerfiles)
         for number, line in lines.items():
             if changed[number] != line:
                 yield LineChange(file.as_posix(), number, line, changed[number])
 
 
-def _find_run(lines: dict[int, str]) -> int:
-    """Return the number of the line on which the instruction begins that builds the site; 0 if there's none."""
-    start = 0
-    for number, line in lines.items():
-        if line.startswith("RUN "):
-            start = number
-        if _BUILD.search(line) and not _NO_COMMAND.match(line):
-            return start
-    return 0
+def _prepare_instructions(lines: Lines, commands: list[int], *, needs_key: bool) -> None:
+    """Give each build in a Dockerfile the key, and the first one the site's files."""
+    builds = [number for number in commands if OUR_BUILD.search(lines[number])]
+    for number in builds if needs_key else ():
+        mount_key(lines, number)
+    start = find_instruction(lines, builds[0]) if builds else 0
+    earlier = "\n".join(lines[number] for number in commands if number <= start)
+    copied = " ".join(re.findall(r"(?m)^COPY .*", earlier))
+    names_each = all(name in copied for name in ("public.yml", "snapshot", "history", "vendor"))
+    if start and not (names_each or _COPIES_ALL.search(earlier)):
+        lines[start] = f"COPY . .\n{lines[start]}"
 
 
-def _change_line(line: str, command: str, site_dir: str) -> str:
-    if _NO_COMMAND.match(line):
-        return line
-    if (deploy := _DEPLOY.search(line)) and FROM not in line:
-        install = command.partition(" && ")[0]
-        return line.replace(deploy[0], f"{install} && {EDITION}=public {FROM}={PUBLIC_FILE} {deploy[0]}")
+def _complete_ours(lines: Lines, number: int, code: str, command: str) -> str:
+    """Return a line with what its `kubefolio build` lacks. `code` is the whole file."""
+    build = OUR_BUILD.search(lines[number])
+    if not build:
+        return lines[number]
+    install = command.partition(" && ")[0]
+    requirements = re.escape(install.rpartition(" ")[2])
+    completed = build[0]
+    if "--from" not in join_continued(lines, number)[build.end() :] and not _HAS_SOURCE.search(code):
+        completed += command.partition("kubefolio build")[2]
+    if EDITION not in code:
+        completed = f"{EDITION}=public {completed}"
+    has_environment = " run " in build[0]  # as with `uv run`, whose project names the packages
+    if not has_environment and not re.search(
+        rf"\b(install|sync|FROM|image)\b[^&;\n]*({requirements}|kubefolio)", code.replace("\\\n", " ")
+    ):
+        completed = f"{install} && {completed}"
+    return lines[number].replace(build[0], completed, 1)
+
+
+def _change_line(line: str, code: str, command: str, site_dir: str) -> str:
+    """Return a line with our command in place of an engine's, and with a Python that kubefolio runs on."""
+    install, _, ours = command.partition(" && ")
+    if (deploy := _DEPLOY.search(line)) and FROM not in code:
+        variables = f"{deploy['variables']}{EDITION}=public {FROM}={name_snapshot()}"
+        return line.replace(deploy[0], f"{install} && {variables} {deploy['command']}")
     build = _BUILD.search(line)
     if not build:
         return _OLD_PYTHON.sub(r"\g<1>3.13", line)
+    command = f"{install} && {build['variables']}{ours}"
+    option = re.search(r" (?:-f|--config-file)[ =](\S+)", build["options"])
+    config = PurePosixPath(option[1] if option else "mkdocs.yml")
+    if config.name not in ("mkdocs.yml", "zensical.toml"):
+        command += f" -f {config.name}"
     output = re.search(r" (?:-d|--site-dir)[ =](\S+)", build["options"])
     if output and PurePosixPath(output[1]) != PurePosixPath(site_dir):
         command += f" && mkdir -p {output[1]} && cp -R {site_dir}/. {output[1]}"
-    if config := re.search(r" (?:-f|--config-file)[ =](\S+)/", build["options"]):
-        command = f"(cd {config[1]} && {command})"
+    if config.parent != PurePosixPath():
+        command = f"(cd {config.parent} && {command})"
     return line.replace(build[0], command)

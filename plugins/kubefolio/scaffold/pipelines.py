@@ -13,10 +13,11 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_f
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.files import package_path
-from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.scaffold import layout
 from kubefolio.scaffold.packages import find_requirements
+from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository
 
 _SCRIPT = "vendor/kubefolio-ci.sh"
@@ -31,8 +32,8 @@ _TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
 _TEMPLATES.filters["shell"] = shlex.join
 
 
-def render_pipelines(way: str, repository: Repository, settings: Settings) -> dict[str, str]:
-    """Return the files with which CI builds the site in this folder, by path."""
+def render_pipelines(way: str, repository: Repository, settings: Settings, snapshot: str = "") -> dict[str, str]:
+    """Return the files with which CI builds the site in this folder, by path. `snapshot` replaces its present one."""
     config = read_config(Path("mkdocs.yml"))
     context: dict[str, Any] = {
         "way": way,
@@ -43,8 +44,9 @@ def render_pipelines(way: str, repository: Repository, settings: Settings) -> di
         "script": repository.locate(_SCRIPT),
         "builder_dockerfile": layout.find_builder_dockerfile(),
         "site_dockerfile": layout.find_site_dockerfile(),
-        "build": name_build(settings),
-        "snapshots": list_snapshots(settings),
+        "build": name_build(settings, snapshot),
+        "snapshots": list_snapshots(settings, snapshot),
+        "needs_key": needs_key(settings, snapshot),
         "site_dir": str(config.get("site_dir") or "site"),
         "draws_cards": "social" in _name_plugins(),
         "needs_history": needs_history(),
@@ -59,6 +61,8 @@ def render_pipelines(way: str, repository: Repository, settings: Settings) -> di
 def _choose_templates(way: str, repository: Repository) -> dict[str, str]:
     """Return the name of each file's template."""
     host = "gitlab" if repository.is_gitlab else "github"
+    if way == "own":  # whose pipeline may fetch a collector's data with the script
+        return {_SCRIPT: "ci.sh"} if Path(_SCRIPT).exists() else {}
     if way == "pages":
         return {layout.find_pipeline(repository, "site"): f"{host}-pages.yml"}
     builder = layout.find_builder_dockerfile()
@@ -84,15 +88,20 @@ def _choose_stage(repository: Repository) -> str:
     return str(stages[-1]) if isinstance(stages, list) and stages else "deploy"
 
 
-def name_build(settings: Settings) -> str:
+def name_build(settings: Settings, snapshot: str = "") -> str:
     """Return the command that builds the site where no cluster can be reached."""
-    return "kubefolio build" if settings.clusters else f"kubefolio build --from {PUBLIC_FILE}"
+    return "kubefolio build" if settings.clusters else f"kubefolio build --from {snapshot or name_snapshot()}"
 
 
-def list_snapshots(settings: Settings) -> list[tuple[str, str, str]]:
+def needs_key(settings: Settings, snapshot: str = "") -> bool:
+    """Return whether CI builds from an encrypted snapshot."""
+    return any(is_encrypted(file) for _, file, _ in list_snapshots(settings, snapshot))
+
+
+def list_snapshots(settings: Settings, snapshot: str = "") -> list[tuple[str, str, str]]:
     """Return each cluster's name with the paths of its snapshot and history. The only one has any name: `*`."""
     if not settings.clusters:
-        return [("*", PUBLIC_FILE, Path(settings.history).as_posix())]
+        return [("*", snapshot or name_snapshot(), Path(settings.history).as_posix())]
     snapshots = []
     for name in settings.clusters:
         cluster = settings.of_cluster(name)

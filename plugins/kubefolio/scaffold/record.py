@@ -10,6 +10,7 @@ import msgspec
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import package_path, write_together
 from kubefolio.core.text import TextError, decode
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
 
 RECORD = Path("vendor/kubefolio.json")
 
@@ -21,6 +22,9 @@ class Record(msgspec.Struct, frozen=True):
     requirements: tuple[str, ...]
     repository: str = ""
     """The URL that kubefolio put into the Application; empty if that wasn't recorded."""
+    snapshot: str = ""
+    """The file that the pipeline builds from; empty if that wasn't recorded."""
+    has_own_pipeline: bool = False
 
 
 def digest_of(content: bytes) -> str:
@@ -35,6 +39,15 @@ def read_record() -> Record:
         return msgspec.json.decode(decode(file.read_bytes()), type=Record)
     except (msgspec.DecodeError, TextError) as error:
         raise SettingsError(f"{file} is damaged, so nothing was written. To restore it: git restore {file}") from error
+
+
+def name_snapshot() -> str:
+    """Return the file for the public snapshot of this folder's site: its pipeline's, else the one that's there."""
+    if recorded := read_record().snapshot:
+        return recorded
+    if Path(ENCRYPTED_FILE).exists() and not Path(PUBLIC_FILE).exists():
+        return ENCRYPTED_FILE
+    return PUBLIC_FILE
 
 
 def write_record(record: Record) -> None:

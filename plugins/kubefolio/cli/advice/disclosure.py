@@ -10,7 +10,7 @@ from kubefolio.cli.terminal.finding import Finding
 from kubefolio.config.settings import Settings
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history_parts import IsPublic
-from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.facts.snapshot import PUBLIC_FILE, is_encrypted
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.recording.history import read_lines
 from kubefolio.pipeline.recording.public_history import choose_public_values, describe_committed, has_private_values
@@ -20,14 +20,14 @@ ONLY_PRIVATE = "  # only to a private repository"
 
 
 def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Finding]:
-    """Return the warning for a snapshot that gets committed; none if the site shows its weak points anyway."""
-    if settings.publishes_gaps:
+    """Return the warning for a plain snapshot that gets committed; none if the site shows its weak points."""
+    if settings.publishes_gaps or is_encrypted(file):
         return []
     lines = (
         f"In a public repository, {file} would reveal the weak points that your site hides:",
         "which applications fail a check, or have no network policy or no backup.",
         "The history beside it has their totals.",
-        "Keep the site's folder in a private repository, and publish only the built site.",
+        "Keep the site's folder in a private repository, or encrypt the snapshot: kubefolio init --encrypt",
     )
     return [Finding("warning", "\n".join(lines))]
 

@@ -14,6 +14,7 @@ from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import (
+    check_encryption,
     check_files,
     check_pipeline,
     check_pushed,
@@ -21,9 +22,12 @@ from kubefolio.cli.deploy.files import (
     check_snapshots,
     check_tag,
     find_way,
+    has_plain_snapshot,
     read_mode,
 )
 from kubefolio.cli.deploy.online import check_online, find_pages_url
+from kubefolio.cli.deploy.own_pipeline import check_own_pipeline
+from kubefolio.cli.deploy.secret import add_secret_step
 from kubefolio.cli.deploy.trial import check_build, check_pages_build
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
@@ -38,7 +42,9 @@ from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.scaffold.deploy import is_owners_url
 from kubefolio.scaffold.layout import find_pipeline, has_second_release, refuse_other_encodings, second_release
+from kubefolio.scaffold.record import read_record
 from kubefolio.scaffold.repository import find_remote, find_repository
+from kubefolio.scaffold.vendor import list_wheels
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
@@ -65,12 +71,15 @@ def _check_steps() -> list[Finding]:
     """Return the state of each step. Nobody is asked about the site's address while an earlier one fails."""
     way = find_way()
     if not way:
-        step = "kubefolio init --deploy argocd  # or image, or pages"
+        step = "kubefolio init --deploy argocd  # or image, pages or own"
         return [Finding("error", "nothing publishes it yet", "Site", next=step)]
+    if way == "own" and not list_wheels():
+        step = "kubefolio init --deploy own  # to keep it; or argocd, image or pages"
+        return [Finding("error", "your own pipeline builds it, but vendor/ has no kubefolio yet", "Site", next=step)]
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
     findings = list(_check_folder(way, settings))
-    if way == "pages":
+    if way in ("pages", "own"):
         return _check_pages(findings, settings, remote)
     values = read_effective_values()
     is_private = find_edition(values) == "private"
@@ -94,10 +103,11 @@ def _check_steps() -> list[Finding]:
 
 
 def _check_pages(earlier: list[Finding], settings: Settings, remote: str) -> list[Finding]:
-    """Return the earlier steps, followed by those of a site on GitHub or GitLab Pages."""
+    """Return the earlier steps, followed by those of a site on Pages, or of the owner's own pipeline."""
     build = [] if _has_error(earlier) else [check_pages_build(settings)]
-    pushed = check_pushed(remote, remote, may_be_public=settings.publishes_gaps)
-    return _check_address([*earlier, *build, pushed], find_pages_url(remote), remote, FactSet())
+    pushed = check_pushed(remote, remote, may_be_public=settings.publishes_gaps or not has_plain_snapshot(settings))
+    url = find_pages_url("" if find_way() == "own" else remote)
+    return _check_address([*earlier, *build, *add_secret_step(pushed, settings)], url, remote, FactSet())
 
 
 def _check_address(earlier: list[Finding], url: str, remote: str, facts: FactSet) -> list[Finding]:
@@ -126,9 +136,12 @@ def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
     for finding in check_files(settings):  # an error holds back the command that would commit it
         yield replace(finding, level="error") if finding in unsafe else finding
     yield from check_pipeline(way)
+    if way == "own" or read_record().has_own_pipeline:
+        yield from check_own_pipeline(settings)
     yield from check_settings(settings)
     if way != "argocd":
         yield from check_snapshots(settings)
+        yield from check_encryption(way, settings)
 
 
 def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_private_site: bool) -> Iterator[Finding]:
@@ -141,10 +154,14 @@ def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_privat
     if mode != "collector":
         yield from check_build(settings, values)
     wanted = remote if is_owners_url(application.repository) else application.repository
-    may_be_public = settings.publishes_gaps or (mode == "live" and not Path(settings.snapshot or PUBLIC_FILE).exists())
-    yield check_pushed(remote, wanted, may_be_public=may_be_public and not has_private_site)
+    has_plain = Path(settings.snapshot or PUBLIC_FILE).exists() if mode == "live" else has_plain_snapshot(settings)
+    may_be_public = settings.publishes_gaps or not has_plain
+    pushed = check_pushed(remote, wanted, may_be_public=may_be_public and not has_private_site)
     if mode == "image":
+        yield from add_secret_step(pushed, settings)
         yield from check_tag()
+    else:
+        yield pushed
     in_cluster = list(check_application(application, facts, name_kubectl(cluster)))
     yield from in_cluster
     if find_edition(values) == "private" and not _has_error(in_cluster):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import field, replace
 from pathlib import Path
-from textwrap import indent
 from urllib.parse import urlsplit
 
 import msgspec
@@ -13,7 +12,9 @@ import msgspec
 from kubefolio.cli.advice.disclosure import warn_of_disclosure
 from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import SiteApplication, read_application
-from kubefolio.cli.deploy.files import check_history, check_pipeline, check_settings, find_way
+from kubefolio.cli.deploy.encrypt import choose_snapshot, remove_plain, save_encrypted
+from kubefolio.cli.deploy.files import check_encryption, check_history, check_pipeline, check_settings, find_way
+from kubefolio.cli.deploy.own_pipeline import check_own_pipeline, describe_line_changes
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
@@ -21,7 +22,7 @@ from kubefolio.cli.terminal.output import Finding, choose, shorten, show
 from kubefolio.config.environment import list_contexts
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.config.overrides import EDITION, override
+from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
@@ -30,16 +31,18 @@ from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import is_failure
+from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.model.reach.tunnels import list_tunnels
 from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import name_repository
-from kubefolio.scaffold.deploy import Changes, build_files, update_site
+from kubefolio.scaffold.deploy import WITH_CHART, Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
 from kubefolio.scaffold.layout import find_application, find_pipeline, find_values, has_second_release
-from kubefolio.scaffold.own_build import list_line_changes
+from kubefolio.scaffold.own_build import list_own_builds
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
-from kubefolio.scaffold.pipelines import name_build
+from kubefolio.scaffold.pipelines import list_snapshots, needs_key
 from kubefolio.scaffold.private_release import add_private_release
+from kubefolio.scaffold.record import read_record
 from kubefolio.scaffold.release import name_release
 from kubefolio.scaffold.repository import REGISTRIES, find_repository, to_https
 from kubefolio.scaffold.routing import Routing, plan_routing
@@ -75,7 +78,14 @@ def read_target_cluster() -> TargetCluster:
 
 
 def add_deploy(
-    way: str, address: str, cluster: TargetCluster, *, asks: bool, image: str = "", is_private: bool = False
+    way: str,
+    address: str,
+    cluster: TargetCluster,
+    *,
+    asks: bool,
+    image: str = "",
+    is_private: bool = False,
+    encrypts: bool | None = None,
 ) -> list[Finding]:
     """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings."""
     with override(sources=[]):  # the pod and CI only have what mkdocs.yml says
@@ -84,7 +94,7 @@ def add_deploy(
     routing = Routing()
     doubts = []
     has_public_release = Path(values).exists() and read_config(Path(values)).get("edition") != "private"
-    if way != "pages" and Path(values).exists() and not (has_public_release or is_private):
+    if way in WITH_CHART and Path(values).exists() and not (has_public_release or is_private):
         doubts = ["runs only the private site. For both, delete the file, and run this without and then with --private"]
     if way == "image" and any(member.sources.is_live for member in settings.clusters.values()):
         raise SettingsError("CI can't reach your clusters. Give each a 'snapshot' instead of 'sources'")
@@ -92,42 +102,43 @@ def add_deploy(
         way = "image"
         if not is_private:
             doubts = ["has mode: image. To build in the cluster instead, delete the file and run this again"]
-    elif way != "pages" and not Path(values).exists():
+    elif way in WITH_CHART and not Path(values).exists():
         if not is_private:
             routing, doubts = _choose_routing(address, cluster, asks=asks)
         doubts += _doubt_code_host()
 
     target = Target(address, cluster.facts, routing, settings.sources, image, is_private)
-    if way != "pages" and not Path(values).exists():
+    if way in WITH_CHART and not Path(values).exists():
         placement = choose_placement(target, way, *_locate_release(cluster.facts), cluster.connection)
         target = replace(target, placement=placement)
         doubts += filter(None, [placement.warning])
+    if encrypts:
+        save_encrypted()
     with override(sources=[]):
-        changes = update_site(build_files(way, target))
-        if (is_private and has_public_release) or (way != "pages" and has_second_release()):
+        snapshot = choose_snapshot(way, settings, encrypts=encrypts)
+        has_own_pipeline = way == "own" or (is_private and read_record().has_own_pipeline)
+        changes = update_site(build_files(way, target, snapshot), snapshot=snapshot, has_own_pipeline=has_own_pipeline)
+        if (is_private and has_public_release) or (way in WITH_CHART and has_second_release()):
             first = read_application()
             changes.added.extend(add_private_release(target, first.name, first.written_url))
 
+    moved = remove_plain() if encrypts else []
     exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
 
     problems = [Finding("warning", doubt, file=values) for doubt in doubts]
-    if way != "pages":
+    if way in WITH_CHART:
         application = read_application()
         _save_own_names(application, settings)
         problems += check_values(application, cluster.facts, settings.sources, cluster.connection)
         problems += (finding for finding in check_access(cluster.facts) if finding.level != "ok")
-    own_build = list(_describe_own_build(settings))
-    if way != "argocd":
-        problems += warn_of_disclosure(settings)
-    elif own_build:
-        own_build += warn_of_disclosure(settings, "the snapshot that your own build needs")
+    problems += _check_data(way, settings)
     problems += check_history(settings)
     problems += check_pipeline(way)
     problems += check_settings(settings)
     problems += _describe_kept(changes)
-    problems += own_build
+    problems += _describe_own_build(way, settings)
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
-    return [_summarize(way, changes, settings), *warnings]
+    return [_summarize(way, changes, settings), *moved, *warnings]
 
 
 def _locate_release(facts: FactSet) -> tuple[str, str]:
@@ -193,7 +204,9 @@ def _list_hosts(entrance: Entrance) -> str:
 def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
     values = find_values()
     repository = find_repository()
-    if values in changes.added:
+    if way == "own":
+        text = f"Your own pipeline builds the site. It installs kubefolio from {find_requirements()}"
+    elif values in changes.added:
         others = [path for path in changes.added if path != values]
         text = "\n".join((f"Added {values}, which you edit, and what Argo CD and CI need:", *others, "vendor/"))
     elif way == "pages" and find_pipeline(repository, "site") in changes.added:
@@ -207,11 +220,13 @@ def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
         text += f"\nUpdated {', '.join(changes.refreshed)}"
     if changes.repository:
         text += f"\nSet the repository in {Path(values).parent}/ to your Git remote, {changes.repository}"
-    elif way != "pages" and repository.url and (own := read_application().repository) != to_https(repository.url):
+    elif way in WITH_CHART and repository.url and (own := read_application().repository) != to_https(repository.url):
         text += f"\nKept your repository in {Path(values).parent}/, {own}, which isn't your Git remote"
     if way == "pages":
         is_reviewed = bool(settings.decisions.key)  # a review saves the key
         review = "" if is_reviewed else "kubefolio review  # choose what's public\n"
+        if needs_key(settings):  # doctor has the step that gives CI the key
+            return Finding("ok", text, next=f"{review}kubefolio snapshot\nkubefolio doctor --deploy")
         scan = "kubefolio build  # scan your pages for private names, which CI can't\n"
         return Finding("ok", text, next=f"{review}{scan}kubefolio snapshot  # save what's public, then commit and push")
     return Finding("ok", text, next="kubefolio doctor --deploy")
@@ -229,10 +244,21 @@ def _describe_kept(changes: Changes) -> Iterator[Finding]:
         yield Finding("warning", text, file=REQUIREMENTS)
 
 
-def _describe_own_build(settings: Settings) -> Iterator[Finding]:
-    """Yield the lines to change in the owner's own Dockerfile or pipeline, which builds without kubefolio."""
-    command = f"pip install -r {find_requirements()} && {EDITION}=public {name_build(settings)}"
-    site_dir = str(read_config(CONFIG).get("site_dir") or "site")
-    for change in list_line_changes(find_repository(), command, site_dir):
-        text = f"if you keep your own build, change this line\n- {change.old}\n{indent(change.new, '+ ')}"
-        yield Finding("warning", text, file=change.file, line=change.number)
+def _check_data(way: str, settings: Settings) -> Iterator[Finding]:
+    """Yield what the snapshot that CI needs would reveal."""
+    if way != "argocd":
+        plain_files = [file for _, file, _ in list_snapshots(settings) if not is_encrypted(file)]
+        yield from warn_of_disclosure(settings, plain_files[0]) if plain_files else ()
+        yield from check_encryption(way, settings)
+    elif list_own_builds(find_repository()) and not needs_key(settings):
+        yield from warn_of_disclosure(settings, "the snapshot that your own build needs")
+
+
+def _describe_own_build(way: str, settings: Settings) -> Iterator[Finding]:
+    """Yield the lines to change in the owner's own Dockerfile or pipeline."""
+    if way != "own":
+        yield from describe_line_changes(settings, "if you keep your own build, change this line")
+        return
+    if find_way() != "own":
+        yield Finding("warning", f"The files of --deploy {find_way()} are still here. Delete those that you don't use")
+    yield from (finding for finding in check_own_pipeline(settings) if finding.level != "ok")

@@ -14,21 +14,26 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
+from kubefolio.facts.snapshot import PUBLIC_FILE, is_encrypted
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
 from kubefolio.pipeline.own_pages.page_files import is_hidden
 from kubefolio.pipeline.own_pages.written import list_private
+from kubefolio.privacy.aliases import KEY
 from kubefolio.scaffold.deploy import is_up_to_date
 from kubefolio.scaffold.layout import (
     GITLAB_CI,
     find_application,
     find_pipeline,
+    find_site_dockerfile,
     find_values,
     list_own_pipelines,
     read_if_there,
     refuse_other_encodings,
 )
+from kubefolio.scaffold.own_build import list_own_builds, list_own_files, read_code
 from kubefolio.scaffold.packages import find_requirements
-from kubefolio.scaffold.pipelines import list_snapshots
+from kubefolio.scaffold.pipelines import list_snapshots, name_build, needs_key
+from kubefolio.scaffold.record import read_record
 from kubefolio.scaffold.repository import find_repository, run
 from kubefolio.scaffold.values import NO_TAG, read_section
 from kubefolio.scaffold.vendor import CHART, has_installed_code, list_wheels
@@ -50,7 +55,10 @@ def find_way() -> str:
         return "image" if mode == "image" else "argocd"
     if Path(find_application()).exists():
         return "argocd"
-    return "pages" if Path(find_pipeline(find_repository(), "site")).exists() else ""
+    repository = find_repository()
+    if Path(find_pipeline(repository, "site")).exists():
+        return "pages"
+    return "own" if read_record().has_own_pipeline or list_own_builds(repository) else ""
 
 
 def check_files(settings: Settings) -> Iterator[Finding]:
@@ -85,7 +93,7 @@ def check_history(settings: Settings) -> Iterator[Finding]:
             text += "If the cluster has a StorageClass, `kubefolio doctor --deploy` prints the values for one.\n"
             text += "Without a StorageClass, set history to a claim of your own"
             yield Finding("warning", text, "History")
-    elif find_way() in ("image", "pages"):
+    elif find_way() in ("image", "pages", "own"):
         yield from _check_committed_history(Path(settings.history))
 
 
@@ -106,7 +114,8 @@ def check_pipeline(way: str) -> Iterator[Finding]:
     pipeline = find_pipeline(repository, "site" if way == "pages" else "image")
     from_root = repository.locate(pipeline)
     gitlab_ci = repository.root / GITLAB_CI
-    if repository.is_gitlab and from_root != GITLAB_CI and from_root not in read_if_there(gitlab_ci):
+    is_included = from_root == GITLAB_CI or from_root in read_if_there(gitlab_ci)
+    if way != "own" and repository.is_gitlab and not is_included:
         text = f"GitLab doesn't run the site's jobs until you add\ninclude:\n  - {from_root}"
         yield Finding("error", text, file=gitlab_ci.as_posix())
     for own in list_own_pipelines(repository):
@@ -136,13 +145,46 @@ def check_snapshots(settings: Settings) -> Iterator[Finding]:
     """Yield an error for each cluster whose data CI wouldn't find."""
     for cluster, file, _ in list_snapshots(settings):
         branch = run("git", "for-each-ref", f"refs/remotes/origin/snapshots/{cluster}")
-        if branch and read_mode() == "image":
+        if branch and find_way() in ("image", "own"):
             continue
         if not Path(file).exists():
             steps = "kubefolio review  # choose what's public\nkubefolio snapshot  # or, with a collector: git fetch"
             yield Finding("error", f"the site needs {file}", "Data", next=steps)
         elif run("git", "check-ignore", file):
             yield Finding("error", f"Git ignores {file}", "Data", next=f"git add --force {shlex.quote(file)}")
+
+
+def check_encryption(way: str, settings: Settings) -> Iterator[Finding]:
+    """Yield what's left of a plain snapshot in a site that has an encrypted one."""
+    if not needs_key(settings):
+        return
+    if has_plain_snapshot(settings) and Path(PUBLIC_FILE).exists():
+        text = f"{PUBLIC_FILE} isn't encrypted, and CI doesn't read it"
+        yield Finding("warning", text, "Data", next="kubefolio init --encrypt")
+    for cluster, snapshot, _ in list_snapshots(settings):
+        branches = run("git", "for-each-ref", "--format=%(refname:short)", f"refs/remotes/origin/snapshots/{cluster}")
+        for branch in branches.split():
+            if is_encrypted(snapshot) and run("git", "cat-file", "-t", f"{branch}:{PUBLIC_FILE}"):
+                text = f"{branch} isn't encrypted. Set collector.encrypt: true, and let the collector run"
+                yield Finding("error", text, "Data", next="git fetch")
+    repository = find_repository()
+    pipeline = find_pipeline(repository, "site" if way == "pages" else "site-image")
+    for file in filter(Path.exists, map(Path, (pipeline, find_site_dockerfile()))):  # `init` keeps an edited one
+        code = read_code(file)
+        inherits_key = repository.is_gitlab and way == "pages"
+        if PUBLIC_FILE in code or not (KEY in code or inherits_key):
+            text = f"has to build with the secret {KEY}, as: {name_build(settings)}\n"
+            text += f"Correct it, or delete it and run: kubefolio init --deploy {way}"
+            yield Finding("error", text, file=file.as_posix())
+
+
+def has_plain_snapshot(settings: Settings) -> bool:
+    """Return whether the next push can have a snapshot that isn't encrypted."""
+    if not all(is_encrypted(file) for _, file, _ in list_snapshots(settings)):
+        return True
+    if run("git", "log", "-1", "--diff-filter=AM", "HEAD", "--not", "--remotes", "--", PUBLIC_FILE):
+        return True
+    return Path(PUBLIC_FILE).exists() and not run("git", "check-ignore", PUBLIC_FILE)
 
 
 def check_tag() -> Iterator[Finding]:
@@ -173,6 +215,7 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
     repository = find_repository()
     if repository.slug:
         pipelines = [find_pipeline(repository, name) for name in ("image", "site-image", "site")]
+        pipelines += [file.as_posix() for file in list_own_files(repository)]
         outside = sorted(filter(os.path.exists, {*pipelines, (repository.root / GITLAB_CI).as_posix()}))
         if outside and run("git", "status", "--porcelain", *outside):
             steps = [*(f"git add {path}" for path in outside), COMMIT]

@@ -23,10 +23,11 @@ from kubefolio.config.settings import Settings
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.snapshot import PUBLIC_FILE, read_snapshot
 from kubefolio.model.zones import TUNNEL
+from kubefolio.pipeline.reading.snapshots import open_snapshot
 from kubefolio.scaffold.entrances import find_open_routes
 from kubefolio.scaffold.layout import find_pipeline
+from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.values import is_loopback
 from kubefolio.sources.forward_proxy import create_pool
@@ -95,8 +96,9 @@ def _check_data(url: str, remote: str, *, is_in_cluster: bool) -> Finding:
         return Finding("warning", f"{url} has no data", "Site", next=step)
     latest = status.latest.astimezone(UTC)
     text = f"{url} has data from {latest.day} {latest:%b %Y, %H:%M} UTC"
-    if not is_live and Path(PUBLIC_FILE).exists():
-        saved_at = read_snapshot(Path(PUBLIC_FILE)).observed_at
+    snapshot = Path(name_snapshot())
+    if not is_live and snapshot.exists():
+        saved_at = open_snapshot(snapshot, settings.aliases).facts.observed_at
         if saved_at and saved_at > latest:
             return Finding("warning", f"{text}, and your snapshot is newer. Did CI fail?", "Site")
     if status.problems:

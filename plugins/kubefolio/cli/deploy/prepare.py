@@ -12,13 +12,22 @@ from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.core.errors import SettingsError
+from kubefolio.scaffold.deploy import WITH_CHART
 from kubefolio.scaffold.layout import find_pipeline, find_values
+from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
 from kubefolio.scaffold.packages import copy_own_requirements
+from kubefolio.scaffold.record import RECORD
 from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import Repository, find_repository
 from kubefolio.scaffold.values import NO_TAG
 
 _IMAGE = re.compile(r"[a-z0-9.-]+(:\d+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)+")
+
+
+def choose_way(way: str) -> str:
+    """Return `own` if the owner's pipeline already runs kubefolio: before that way had a name, they typed another."""
+    is_upgrade = way in ("image", "pages") and RECORD.exists() and find_way() == "own"
+    return "own" if is_upgrade and any(map(runs_kubefolio, list_own_builds(find_repository()))) else way
 
 
 def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
@@ -27,7 +36,7 @@ def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
     if not re.fullmatch(r"[\w.][\w./-]*", repository.folder, re.ASCII):
         raise SettingsError(f"CI can't use the folder {repository.folder}. Rename it, with letters, digits and -")
     copy_own_requirements()
-    if way == "pages":
+    if way not in WITH_CHART:
         return ""
     if Path(find_values()).exists():
         _refuse_other_values(way, image)

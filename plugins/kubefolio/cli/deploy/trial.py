@@ -21,6 +21,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.privacy.blocked import find_blocked
 from kubefolio.scaffold.layout import find_pipeline, find_values, read_if_there
+from kubefolio.scaffold.own_build import list_own_builds
 from kubefolio.scaffold.pipelines import list_snapshots, name_build
 from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.values import read_section
@@ -58,11 +59,16 @@ def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]
 
 
 def check_pages_build(settings: Settings) -> Finding:
-    """Return whether the command of the pipeline for Pages builds the public site on this computer."""
-    pipeline = find_pipeline(find_repository(), "site")
-    named = _NAMED_EDITION.findall(read_if_there(pipeline))
-    if "private" in (named or [read_default_edition()]):
-        return Finding("error", f"would publish the private site. Set {EDITION} to public for its build", file=pipeline)
+    """Return whether the command of the pipeline for Pages, or of the owner's, builds the public site here."""
+    repository = find_repository()
+    ours = Path(find_pipeline(repository, "site"))
+    for pipeline in [ours] if ours.exists() else list_own_builds(repository):
+        named = _NAMED_EDITION.findall(read_if_there(pipeline))
+        if "private" in (named or [read_default_edition()]):
+            text = f"would publish the private site. Set {EDITION} to public for its build"
+            return Finding("error", text, file=pipeline.as_posix())
+    if not all(Path(file).exists() for _, file, _ in list_snapshots(settings)):
+        return Finding("skipped", "not checked: the snapshot is on a collector's branch", "Build")
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         return _build(name_build(settings), folder, "public")
 

@@ -14,7 +14,8 @@ from kubefolio.cli.terminal.output import shorten
 from kubefolio.config.environment import apply_overrides, find_source, list_contexts
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.terminal import plain_lines
-from kubefolio.facts.snapshot import read_snapshot
+from kubefolio.pipeline.reading.snapshots import open_snapshot
+from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.scaffold.values import is_loopback
 
 _ADDRESS = re.compile(r"(?:https://)?(?P<host>[\w-]+(?:\.[\w-]+)+)(?P<path>(?:/[\w.~-]+)*)/?", re.ASCII)
@@ -58,7 +59,7 @@ def _check_sources(answer: str) -> str:
     apply_overrides({}, {"sources": words})
     for kind, source in (find_source(word, {}) for word in words):
         if kind == "snapshot":
-            read_snapshot(Path(source))
+            open_snapshot(Path(source), AliasSettings())
     return shlex.join(words)
 
 
@@ -75,8 +76,11 @@ def check_address(address: str, *, is_in_cluster: bool) -> str:
     if not address:
         return ""
     parts = _ADDRESS.fullmatch(address)
-    if parts is None or "_" in parts["host"] or (is_in_cluster and parts["path"]):
+    if parts is None or "_" in parts["host"]:
         raise SettingsError(f"{address[:80]} isn't a host name. Write it as in portfolio.example.net")
+    if is_in_cluster and parts["path"]:
+        advice = "A site in the cluster needs a host of its own, as in --address portfolio.example.net"
+        raise SettingsError(f"{address[:80]} isn't a host name. {advice}")
     if is_loopback(f"//{parts['host']}"):
         raise SettingsError(f"Only this computer reaches {parts['host']}. Name the address that visitors type")
     return parts["host"].lower() + parts["path"]

@@ -19,9 +19,14 @@ def find_mentions(config_file: Path, known: Collection[KnownValue], names: Names
     for file, path_words, text in read_own_words(config_file) if known else ():
         for number, line in enumerate((path_words, *text.split("\n"))):
             for name in sorted({value.value for value, _, _ in index.find(line.encode(errors="replace").lower())}):
-                entry = names.alias_of(f"{name} in {file}: {line}").replace("name-", "word-")
+                entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
                 mentions.append(Mention(name, Place(file, number), " ".join(line.split()), entry))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
+
+
+def describe_mention(name: str, file: str, line: str) -> str:
+    """Return the text whose alias accepts a name in one line."""
+    return f"{name} in {file}: {line}"
 
 
 def split_by_mention(leaks: Iterable[Leak], mentions: Collection[Mention]) -> Iterator[Leak]:

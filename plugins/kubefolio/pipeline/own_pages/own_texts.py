@@ -33,7 +33,7 @@ SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
 _SETTINGS = (".yml", ".yaml", ".toml")
 _APPLICATION_LINK = re.compile(r"""(?:\]\(|\]: *|href=["']?)<?(?:app:[\w./-]+|(?:\.\./)*apps/[\w.-]+\.md)""")
-_INSTRUCTIONS = re.compile(
+INSTRUCTIONS = re.compile(
     r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*"
     f"|{_APPLICATION_LINK.pattern}",
     re.MULTILINE,
@@ -136,7 +136,7 @@ def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str
         is_example = without_code[instruction.start()] == " "
         return instruction[0] if is_example else "\n" * instruction[0].count("\n")
 
-    text = _INSTRUCTIONS.sub(blank, text)
+    text = INSTRUCTIONS.sub(blank, text)
     lines = _blank_starter(file, text).split("\n")
     for number in range(front[0].count("\n") if front else 0):
         lines[number] = _KEY.sub(" ", f"{lines[number]} ")
@@ -161,7 +161,7 @@ def read_inputs(config_file: Path) -> Iterator[bytes]:
         yield _read_without_comments(path).encode()
     for folder in find_published_folders(config_file):
         for _, text in _read_published(folder, base, private):
-            yield _INSTRUCTIONS.sub("", text).encode()
+            yield INSTRUCTIONS.sub("", text).encode()
         for file in (file for file in list_files(folder) if folder / file not in private):
             yield os.fsencode(file)
             if not _read_text(folder / file):  # large or packed

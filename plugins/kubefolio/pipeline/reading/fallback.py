@@ -14,25 +14,31 @@ from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import is_failure
-from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.pipeline.callbacks import Warn
 from kubefolio.pipeline.reading.losses import is_other_cluster
+from kubefolio.pipeline.reading.snapshots import Snapshot, open_snapshot
+from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.prometheus.traffic import lacks_routes
 
 
 def read_untracked(path: Path) -> FactSet:
-    """Return the facts of a snapshot.
+    """Return only the facts of `open_untracked`, as released code expects."""
+    return open_untracked(path, AliasSettings()).facts
+
+
+def open_untracked(path: Path, aliases: AliasSettings) -> Snapshot:
+    """Return what a snapshot has.
 
     Raises:
         SnapshotError: it can't be read.
         SettingsError: it has private data and Git tracks it.
     """
-    facts = read_snapshot(path)
-    if facts.edition == "private" and not facts.example:
+    snapshot = open_snapshot(path, aliases)
+    if snapshot.facts.edition == "private" and not snapshot.facts.example:
         refuse_tracked(path)
-    return facts
+    return snapshot
 
 
 def refuse_tracked(path: Path) -> None:
@@ -44,15 +50,21 @@ def refuse_tracked(path: Path) -> None:
 
 
 def read_fallback(path: Path, live: FactSet) -> FactSet | None:
-    """Return the snapshot's facts, if there is a snapshot and a live reading failed."""
+    """Return only the facts of `open_fallback`, as released code expects."""
+    snapshot = open_fallback(path, live, AliasSettings())
+    return snapshot.facts if snapshot else None
+
+
+def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot | None:
+    """Return the snapshot, if there is one and a live reading failed."""
     values = [reading.value for _, reading in readings(live)]
     values += [result.series for result in seen(live.queries)]
     if not path.exists() or not any(map(is_failure, values)):
         return None
-    recorded = read_untracked(path)
-    if recorded.example:
+    recorded = open_untracked(path, aliases)
+    if recorded.facts.example:
         raise SnapshotError(f"{path}: is the demo's snapshot. Save your own: kubefolio snapshot")
-    if is_other_cluster(recorded, live):
+    if is_other_cluster(recorded.facts, live):
         raise SnapshotError(f"{path}: is from another cluster. Save it again: kubefolio snapshot --accept-loss")
     return recorded
 

@@ -14,7 +14,7 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import decode_lines
 from kubefolio.facts.past.history_parts import IsPublic, select_public
-from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
 from kubefolio.measures import Catalogue
 from kubefolio.measures.audit import is_about_what_runs
 from kubefolio.sources.gitops.files import git
@@ -39,11 +39,11 @@ def _keep_all(_group: str, _key: str) -> bool:
 
 
 def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: Path, cluster: str = "") -> IsPublic:
-    """Return which values stay in a cluster's history file. All do beside a committed snapshot, which tells more."""
+    """Return which values stay in a cluster's history file. All do beside a plain snapshot, which tells more."""
     history = Path(settings.history)
     decisions = settings.decisions
     hides = (decisions.hides_audit or decisions.traffic == "hide") and may_be_committed(history, config_file)
-    if not hides or _read_committed(history.with_name(PUBLIC_FILE), "-t"):
+    if not hides or _has_plain_snapshot(history):
         return _keep_all
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
     recovered = {""} if set(decisions.protections) & set(_RECOVERY) else set()
@@ -67,6 +67,13 @@ def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: 
         return key in chosen or is_about_what_runs(parse_measure_name(key).id)
 
     return is_public
+
+
+def _has_plain_snapshot(history: Path) -> bool:
+    """Return whether a plain snapshot is committed beside a history, and no encrypted one is taking its place."""
+    if history.with_name(ENCRYPTED_FILE).exists():
+        return False
+    return bool(_read_committed(history.with_name(PUBLIC_FILE), "-t"))
 
 
 def _list_named(settings: Settings, config_file: Path) -> Collection[str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hmac
+from functools import partial
 
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
@@ -25,19 +26,20 @@ def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> 
     is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
     downtime = (past[-1].down if is_ours else None) or {}
-    key = find_lasting_key(settings, warn)
-
-    def fingerprint(text: str) -> str:
-        if key is None:
-            return ""
-        return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
-
+    fingerprint = partial(fingerprint_uptime, find_lasting_key(settings, warn))
     if settings.edition == "private":
         return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
     traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
     decisions = settings.public or Decisions()
     exposure = _describe_exposure(settings.exposure)
     return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {exposure}", downtime=downtime)
+
+
+def fingerprint_uptime(key: bytes | None, text: str) -> str:
+    """Return what stands for a probe or a Service in the history; empty without a key."""
+    if key is None:
+        return ""
+    return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
 
 
 def _describe_exposure(stated: StatedExposure | None) -> str:

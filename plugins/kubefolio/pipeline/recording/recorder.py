@@ -25,6 +25,7 @@ from kubefolio.pipeline.recording.history import (
     is_in_conflict,
     is_other_history,
     read_example_history,
+    skim_collected,
     skim_history,
     write_history,
     write_uptime,
@@ -62,12 +63,19 @@ class Recorder:
         clusters = tuple(self._attach_history(cluster, records=records) for cluster in self.edition.clusters)
         return replace(self.edition, clusters=clusters)
 
+    def _read_past(self, cluster: Cluster, path: str) -> History:
+        if cluster.facts.example:
+            return read_example_history()
+        if cluster.collected_history:
+            return skim_collected(cluster.collected_history, self.edition.recall)
+        return skim_history(path, self.edition.recall)
+
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
         settings = self.settings.of_cluster(cluster.name) if cluster.name else self.settings
         facts = cluster.facts
         path = settings.history
-        past = read_example_history() if facts.example else skim_history(path, self.edition.recall)
+        past = self._read_past(cluster, path)
         had_history = bool(past)
         last_states = past[-2:]
         if is_other_history(past, facts, settings.rebuilt_from):

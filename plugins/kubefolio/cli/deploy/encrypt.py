@@ -1,0 +1,58 @@
+"""Which snapshot a deployment builds from, and the move from a plain one to an encrypted one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from kubefolio.cli.deploy.files import find_way
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.snapshot import save_snapshot
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.overrides import override
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import SettingsError
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
+from kubefolio.scaffold.record import name_snapshot, read_record
+from kubefolio.scaffold.repository import run
+from kubefolio.scaffold.vendor import list_wheels
+
+
+def choose_snapshot(way: str, settings: Settings, *, encrypts: bool | None) -> str:
+    """Return the file that CI builds from; empty if it needs none. By default, only a new one is encrypted."""
+    if settings.clusters:  # each names its own
+        return ""
+    if encrypts is not None:
+        return ENCRYPTED_FILE if encrypts else PUBLIC_FILE
+    if way == "argocd":
+        return ""
+    is_deployed = bool(list_wheels()) and find_way() not in ("", "argocd")
+    has_plain = Path(PUBLIC_FILE).exists() or (settings.snapshot or "").endswith(PUBLIC_FILE)
+    if is_deployed or has_plain or read_record().snapshot:
+        return name_snapshot()
+    return ENCRYPTED_FILE
+
+
+def save_encrypted() -> None:
+    """Read the cluster into an encrypted snapshot, if the site has a plain one. That lacks the names for the scan."""
+    options = read_options(CONFIG)
+    if options.get("clusters"):
+        raise SettingsError("The site has several clusters. Let each one's 'snapshot' end with .age instead")
+    if Path(str(options.get("snapshot"))) == Path(PUBLIC_FILE):
+        raise SettingsError(f"{CONFIG}: set 'snapshot' to {ENCRYPTED_FILE}. Then run this again, with --from CONTEXT")
+    if Path(PUBLIC_FILE).exists():
+        with override(edition="public"):
+            save_snapshot(load_settings(CONFIG), Path(ENCRYPTED_FILE))
+
+
+def remove_plain() -> list[Finding]:
+    """Delete the plain snapshot, once the pipeline reads the encrypted one."""
+    if not Path(PUBLIC_FILE).exists():
+        return []
+    Path(PUBLIC_FILE).unlink()
+    findings = [Finding("ok", f"Replaced {PUBLIC_FILE} by {ENCRYPTED_FILE}")]
+    if run("git", "log", "-1", "--all", "--", PUBLIC_FILE):
+        text = f"Earlier commits still have {PUBLIC_FILE}. Rewrite them before you make the repository public"
+        findings.append(Finding("warning", text))
+    return findings

@@ -1,0 +1,115 @@
+"""What the owner's own Dockerfile and pipeline lack to build the site with kubefolio."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from textwrap import indent
+
+from pathspec import GitIgnoreSpec
+
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.overrides import EDITION
+from kubefolio.config.settings import Settings
+from kubefolio.core.text import line_at
+from kubefolio.facts.snapshot import PRIVATE_FILE
+from kubefolio.pipeline.recording.history import locate_private
+from kubefolio.privacy.aliases import KEY
+from kubefolio.privacy.decisions import FILE
+from kubefolio.scaffold.key_passing import SECRET_OPTION
+from kubefolio.scaffold.own_build import is_dockerfile, list_line_changes, list_own_builds, list_own_files, read_code
+from kubefolio.scaffold.packages import find_requirements
+from kubefolio.scaffold.pipelines import list_snapshots, name_build, needs_key
+from kubefolio.scaffold.record import name_snapshot
+from kubefolio.scaffold.repository import Repository, find_repository
+from kubefolio.scaffold.vendor import list_wheels
+
+_KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*\b{KEY}\b", re.MULTILINE)
+_KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")
+_KEY_AS_SECRET = re.compile(rf"alias-key|--secret.*{KEY}|=\W*secrets\.{KEY}")
+_ALPINE = re.compile(
+    r"^(FROM|\s*image:) .*(python:\S*alpine|squidfunk/mkdocs-material|zensical/zensical)", re.MULTILINE
+)
+
+
+def check_own_pipeline(settings: Settings) -> Iterator[Finding]:
+    """Yield the lines to change, and what has to be checked by hand."""
+    repository = find_repository()
+    builds = list_own_builds(repository)
+    findings = list(describe_line_changes(settings, "change this line"))
+    for file in list_own_files(repository):
+        findings += _find_mistakes(file, builds_site=file in builds)
+    for dockerfile in filter(is_dockerfile, builds):
+        findings += _check_dockerignore(dockerfile, settings)
+    if not builds:
+        text = f"found no Dockerfile or pipeline that builds the site. Yours has to run\n+ {_name_command(settings)}"
+        findings.append(Finding("warning", text, "Pipeline"))
+    elif needs_key(settings) and not findings:
+        findings += _doubt_key(builds, repository)
+    files = ", ".join(file.as_posix() for file in builds)
+    yield from findings or [Finding("ok", f"{files} runs kubefolio", "Pipeline")]
+
+
+def describe_line_changes(settings: Settings, advice: str) -> Iterator[Finding]:
+    """Yield each line to change. It's an error if the build would lack its snapshot or its key, else a warning."""
+    site_dir = str(read_config(CONFIG).get("site_dir") or "site")
+    for change in list_line_changes(
+        find_repository(), _name_command(settings), site_dir, needs_key=needs_key(settings)
+    ):
+        text = f"{advice}\n- {change.old}\n{indent(change.new, '+ ')}"
+        lacks_data = any(word in change.new and word not in change.old for word in (KEY, name_snapshot()))
+        yield Finding("error" if lacks_data else "warning", text, file=change.file, line=change.number)
+
+
+def _name_command(settings: Settings) -> str:
+    return f"pip install -r {find_requirements()} && {EDITION}=public {name_build(settings)}"
+
+
+def _find_mistakes(file: Path, *, builds_site: bool) -> Iterator[Finding]:
+    """Yield what would give the key away, or keep kubefolio from being installed."""
+    code = read_code(file)
+    name = file.as_posix()
+    if match := _KEY_IN_IMAGE.search(code) or _KEY_AS_ARGUMENT.search(code):
+        text = "puts the alias key into the image or its provenance. Remove this, and only mount the key as a secret"
+        yield Finding("error", text, file=name, line=line_at(code, match.end()))
+    if "pull_request_target" in code and KEY in code:
+        yield Finding("error", "pull_request_target can give a fork your alias key. Use pull_request", file=name)
+    if builds_site and (match := _ALPINE.search(code)):
+        text = "this image is Alpine, for which kubefolio lacks wheels. Build the site in python:3.13-slim"
+        yield Finding("warning", text, file=name, line=line_at(code, match.end()))
+
+
+def _doubt_key(builds: list[Path], repository: Repository) -> Iterator[Finding]:
+    """Yield a warning if no pipeline names the key, as with a builder or a CI whose syntax we don't know."""
+    code = "\n".join(read_code(file) for file in list_own_files(repository) if not is_dockerfile(file))
+    if any(map(is_dockerfile, builds)) and not _KEY_AS_SECRET.search(code):
+        text = f"found no step that passes the key to the image's build. With Docker, that's {SECRET_OPTION}"
+        yield Finding("warning", text, "Pipeline")
+    elif KEY not in code and not repository.is_gitlab:  # which gives each job all variables
+        yield Finding("warning", f"check that the build gets the secret {KEY} as a variable", "Pipeline")
+
+
+def _check_dockerignore(dockerfile: Path, settings: Settings) -> Iterator[Finding]:
+    """Yield the lines with which `COPY . .` takes what the build needs, and nothing that's only for the owner."""
+    file = Path(f"{dockerfile}.dockerignore")
+    if not file.exists():
+        file = Path(".dockerignore")
+    # Docker's patterns are like Git's, but always begin at the top folder.
+    patterns = [re.sub(r"^(!?)(\.?/)?", r"\1/", line.strip()) for line in read_code(file).splitlines() if line.strip()]
+    ignored = GitIgnoreSpec.from_lines(patterns)
+    needed = [FILE, find_requirements(), *(wheel.as_posix() for wheel in list_wheels())]
+    for _, snapshot, history in list_snapshots(settings):
+        needed += [snapshot, history]
+    lines = [f"!{path}" for path in needed if ignored.match_file(path)]
+    private_history = locate_private(Path(settings.history))
+    if not ignored.match_file(PRIVATE_FILE):
+        lines.append(PRIVATE_FILE)
+    if not ignored.match_file(private_history):
+        lines.append(private_history.parent.as_posix())
+    if lines:
+        text = "add these lines at the end\n" + indent("\n".join(lines), "+ ")
+        is_broken = lines[0].startswith("!")  # the other files only exist on the owner's computer
+        yield Finding("error" if is_broken else "warning", text, file=file.as_posix())

@@ -1,0 +1,213 @@
+"""`kubefolio review --old-key`: give a site's files the aliases of a new key."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from datetime import UTC, datetime
+from itertools import chain
+from pathlib import Path
+
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import SettingsError, SnapshotError
+from kubefolio.core.files import write_together
+from kubefolio.core.programs import run
+from kubefolio.core.text import read_text
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.past.history_file import decode_lines, encode_lines
+from kubefolio.facts.past.uptime_history import Memory
+from kubefolio.facts.problems import refuse_unread
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
+from kubefolio.measures import load_catalogue
+from kubefolio.pipeline.callbacks import ignore
+from kubefolio.pipeline.own_pages.mentions import describe_mention, find_mentions
+from kubefolio.pipeline.reading.live import read_sources
+from kubefolio.pipeline.recording.history import locate_private
+from kubefolio.pipeline.recording.recall import fingerprint_uptime, recall_uptime
+from kubefolio.pipeline.stated.statements import add_statements
+from kubefolio.privacy.aliases import (
+    ALIAS,
+    ALPHABET,
+    KEY,
+    LENGTH,
+    Aliases,
+    AliasSettings,
+    has_key,
+    read_key,
+    read_table,
+    table_path,
+    write_table,
+)
+from kubefolio.privacy.decisions import FILE
+from kubefolio.privacy.encryption import decrypt, encrypt, refuse_weak_key
+from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.names import key_of
+from kubefolio.privacy.redact import Redactor
+from kubefolio.scaffold.record import name_snapshot
+
+_KEYED = re.compile(rf"(?<=-)[{ALPHABET}]{{{LENGTH}}}(?![a-z0-9])|\b[0-9a-f]{{10}}\b")
+"""The letters of an alias, or a fingerprint in the history."""
+
+
+class _Translation:
+    """What each alias and fingerprint becomes. A hash can't be reversed, so it needs the text behind each."""
+
+    def __init__(self, old_key: bytes, new_key: bytes) -> None:
+        self.old_key = old_key
+        self.new_key = new_key
+        self._new_by_old: dict[str, str] = {}
+
+    def add_alias(self, old_alias: str, name: str) -> None:
+        new_alias = Aliases(self.new_key, {}).code(name)
+        self._new_by_old[_take_letters(old_alias)] = _take_letters(new_alias)
+
+    def add_names(self, names: Iterable[str]) -> None:
+        for name in names:
+            self.add_alias(Aliases(self.old_key, {}).code(name), name)
+
+    def fingerprint(self, text: str) -> str:
+        """Return the old fingerprint of a probe or a Service, and note its new one."""
+        old = fingerprint_uptime(self.old_key, text)
+        self._new_by_old[old] = fingerprint_uptime(self.new_key, text)
+        return old
+
+    def apply(self, text: str) -> str:
+        return _KEYED.sub(lambda match: self._new_by_old.get(match[0], match[0]), text)
+
+
+def _take_letters(alias: str) -> str:
+    return alias.partition("-")[2].removesuffix(".example")
+
+
+def change_key(old_file: Path) -> list[Finding]:
+    """Rewrite the choices, the histories and encrypted snapshots, all or none. The file has the old key or table."""
+    with override(edition="public"):
+        settings = load_settings(CONFIG)
+    table = read_table(AliasSettings(table=str(old_file)))
+    old_key = b"" if table else read_text(old_file).strip().encode()
+    notices: list[str] = []
+    new_key = _choose_new_key(settings, old_file, old_key, notices)
+
+    translation = _Translation(old_key, new_key)
+    table |= read_table(settings.aliases)
+    for alias, name in table.items():
+        translation.add_alias(alias, str(name))
+    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    if old_key:
+        for cluster in clusters:
+            _learn_names(cluster, translation, table.values())
+
+    files = dict(_translate_choices(settings, translation))
+    for cluster in clusters:
+        files.update(_translate_data(cluster, translation))
+    write_table({translation.apply(alias): name for alias, name in table.items()}, table_path(settings.aliases))
+    write_together(files)
+
+    notices += _list_losses(clusters, has_old_key=bool(old_key))
+    step = "kubefolio snapshot" if Path(name_snapshot()).exists() else "kubefolio build"
+    if not old_key and Path(ENCRYPTED_FILE).exists():
+        step += " --accept-loss"
+    changed = ", ".join(map(os.path.relpath, files)) or "no file"
+    text = f"Changed {changed} to the new key.\nGive that key to CI as {KEY}, and to your pods"
+    return [Finding("ok", text, next=step), *(Finding("warning", notice) for notice in notices)]
+
+
+def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str]:
+    """Yield what couldn't be translated."""
+    is_read = all(cluster.sources.is_live for cluster in clusters)
+    if not (has_old_key and is_read):
+        yield "Past uptime and requests now only count in the totals, and not for each host"
+    if not is_read:
+        yield "The cluster wasn't read, so a private name that your aliases.json lacks will look like a new one"
+    if not has_old_key and run("git", "for-each-ref", "refs/remotes/origin/snapshots/"):
+        yield "An encrypted branch only opens with the old key, which the collector's Secret kubefolio-aliases has"
+
+
+def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices: list[str]) -> bytes:
+    """Return this computer's key, which is created if there's none. Refuse keys that don't fit the site."""
+    reviewed_with = settings.decisions.key
+    if has_key(settings.aliases):
+        key = read_key(settings.aliases, ignore)
+        if key == old_key or Aliases(key, {}).identify_key() == reviewed_with:
+            raise SettingsError(f"The site uses this computer's key. For a new one, move its file, and unset {KEY}")
+    if old_key and reviewed_with not in ("", Aliases(old_key, {}).identify_key()):
+        raise SettingsError(f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file")
+    key = read_key(settings.aliases, notices.append)
+    if not has_key(settings.aliases):
+        raise SettingsError(notices[-1])
+    refuse_weak_key(key)
+    return key
+
+
+def _learn_names(settings: Settings, translation: _Translation, in_table: Iterable[str]) -> None:
+    """Redact the cluster with the old key, to see what each alias stood for."""
+    facts = add_statements(_read_cluster(settings, translation), settings, may_be_old=True, is_unattended=True)
+    redactor = Redactor(settings.decisions, translation.old_key, (facts,))
+    redactor.redact(facts)
+    names = redactor.names
+    translation.add_names(redactor.aliases.table().values())
+    translation.add_names(map(key_of, chain(names.own, *names.found.values())))
+    # With a collector, only the table has real names.
+    private = [KnownValue("name", name, FILE) for name in in_table if names.is_kept_private(name)]
+    for mention in find_mentions(CONFIG, {*private, *names.list_private()}, names):
+        translation.add_names([key_of(describe_mention(mention.name, mention.place.file, mention.text))])
+
+
+def _read_cluster(settings: Settings, translation: _Translation) -> FactSet:
+    """Return a cluster's facts. Reading Prometheus asks for the fingerprint of each probe and Service."""
+    if not settings.sources.is_live:
+        is_plain = settings.snapshot and not is_encrypted(settings.snapshot)
+        return read_snapshot(Path(str(settings.snapshot))) if is_plain else FactSet()
+
+    def recall(cluster: FactSet) -> Memory:
+        return replace(recall_uptime(settings, ignore, cluster), fingerprint=translation.fingerprint)
+
+    catalogue = load_catalogue(settings.measures, settings.standard)
+    warnings: list[str] = []
+    with working("Reading") as progress:
+        facts = read_sources(
+            settings.sources,
+            catalogue,
+            datetime.now(UTC),
+            progress,
+            warnings.append,
+            recall=recall,
+            splits=settings.applications.splits,
+            exposure=settings.exposure,
+        )
+    refuse_unread(facts, "the site keeps its old key", warnings)
+    return facts
+
+
+def _translate_choices(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
+    """Yield the new `public.yml`. An entry that kept its old alias would match nothing, and so hide nothing."""
+    decisions = settings.decisions
+    listed = (*decisions.names.alias, *decisions.names.hide)
+    if unknown := [entry for entry in listed if ALIAS.fullmatch(entry) and translation.apply(entry) == entry]:
+        advice = "Replace each by its real name, or delete it if that's gone. Then run this again"
+        raise SettingsError(f"{FILE}: can't tell what's behind {', '.join(unknown)}. {advice}")
+    file = CONFIG.parent / FILE
+    if file.exists():
+        text = translation.apply(read_text(file))
+        if decisions.key:
+            text = text.replace(decisions.key, Aliases(translation.new_key, {}).identify_key())
+        yield file, text.encode()
+
+
+def _translate_data(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
+    """Yield both files of a cluster's history, and its encrypted snapshot, which may have a collector's history."""
+    history = Path(settings.history)
+    for file in filter(Path.is_file, (history, locate_private(history))):
+        lines = decode_lines(translation.apply(read_text(file)).encode(), str(file))
+        yield file, encode_lines(lines, file.read_bytes())
+    for name in filter(is_encrypted, {settings.snapshot or "", name_snapshot()}):
+        with suppress(FileNotFoundError, SnapshotError):  # the next `kubefolio snapshot` says what to do
+            text = decrypt(Path(name).read_bytes(), translation.old_key, name).decode()
+            yield Path(name).resolve(), encrypt(translation.apply(text).encode(), translation.new_key)

@@ -1,0 +1,66 @@
+"""Where a site's repository has a real name that its pages replace by an alias."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.config.settings import Settings
+from kubefolio.core.programs import run
+from kubefolio.core.terminal import is_owners_terminal
+from kubefolio.core.text import line_at
+from kubefolio.pipeline.own_pages.own_texts import INSTRUCTIONS, find_published_folders
+from kubefolio.privacy.decisions import FILE
+from kubefolio.privacy.findings import conceal_in_path
+from kubefolio.privacy.names import Names, key_of, list_key_runs
+from kubefolio.scaffold.layout import read_if_there
+
+_MOST_PLACES = 8
+
+
+def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding]:
+    """Yield one warning about the paths, links and options that name an application with an alias."""
+    private = names.refused.intersection(map(key_of, names.list_titles()))
+    places = []
+    for file in _list_committed(settings) if private else ():
+        in_path = sorted(private.intersection(list_key_runs(file)))
+        shown = file if is_owners_terminal() else conceal_in_path(file, in_path)
+        if in_path:
+            places.append(shown)
+        for line, text in _list_instructions(file):
+            if private.intersection(list_key_runs(text)):
+                places.append(f"{shown}:{line}")
+    if places:
+        listed = shorten(list(dict.fromkeys(places)), _MOST_PLACES)
+        lines = (
+            f"These have the real name of a private application, which undoes its alias in Git: {listed}.",
+            "If the repository is public, remove the name there. Earlier commits keep it.",
+        )
+        yield Finding("warning", "\n".join(lines))
+
+
+def _list_committed(settings: Settings) -> list[str]:
+    """Return the pages and settings that Git has, or would get from `git add`."""
+    docs = find_published_folders(CONFIG)[0]
+    paths = filter(
+        None, (str(docs), str(CONFIG), FILE, settings.claims or "claims.yml", settings.measures, settings.standard)
+    )
+    files = []
+    for path in paths:  # one by one, because Git refuses a path outside the repository
+        listing = run("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", os.path.relpath(path))
+        files += [file for file in listing.split("\0") if Path(file).is_file()]
+    return sorted(files)
+
+
+def _list_instructions(file: str) -> Iterator[tuple[int, str]]:
+    """Yield what addresses kubefolio in a file, by line. The scan never sees that, since it reaches no page."""
+    if file.endswith(".md"):
+        text = read_if_there(file)
+        for match in INSTRUCTIONS.finditer(text):
+            yield line_at(text, match.start()), match[0]
+    elif file.endswith((".yml", ".yaml")):
+        for number, line in enumerate(read_if_there(file).splitlines(), 1):
+            yield number, line.partition("#")[0]

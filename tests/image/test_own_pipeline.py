@@ -1,0 +1,96 @@
+"""A public repository with its own Dockerfile and workflow, changed only as `init --deploy own` says.
+
+The workflow's command runs in a clone, with buildah in place of Docker, and Debian in place of the base images.
+"""
+
+import re
+import secrets
+import shlex
+import subprocess
+import sys
+from functools import partial
+from pathlib import Path
+
+import pytest
+import urllib3
+import yaml
+
+from tests.image import test_image
+from tests.image.building import Image, read_only_command
+from tests.model.manifests import thing
+from tests.privacy.releases import release
+from tests.real.servers.ports import LOOPBACK, free_port
+from tests.real.servers.process import listens, running
+from tests.real.test_init_deploy import Computer
+from tests.scaffold.own_site import follow_advice, write_own_site
+
+pytestmark = test_image.pytestmark
+
+KEY = secrets.token_hex(32)
+AUDIT = r'"scorecard\.share": ?[0-9]|"run_as_non_root": ?(true|false|null)'
+"""A hidden total as a history has it, and a weak point as a snapshot has it."""
+
+
+def run_workflow(computer, shop, runner, key=KEY):
+    """Return the log of the workflow's build, which ends with its exit code. Each step leaves a layer."""
+    step = yaml.safe_load((runner / ".github/workflows/image.yml").read_text())["jobs"]["publish"]["steps"][-1]
+    buildah = shlex.join([*shop.command, "bud", "--layers", *shop.build_options])
+    command = step["run"].replace("docker build", buildah).replace("--push", "")
+    variables = dict.fromkeys(step["env"], key) | {"GITHUB_REPOSITORY": "ann/notes", "GITHUB_SHA": "1"}
+    return computer.run(runner, "sh", "-c", f"{command} 2>&1; echo exit $?", **variables)
+
+
+def search(pattern, *folders):
+    """Return the files with a pattern, apart from kubefolio's own, which has the demo's data."""
+    command = ["grep", "-rlE", "--devices=skip", pattern, *folders]
+    files = subprocess.run(command, capture_output=True, text=True, check=False).stdout.splitlines()
+    return [file for file in files if not re.search("site-packages/kubefolio/|/examples/homelab/", file)]
+
+
+def fetch_page(image, port, folder, path):
+    """Run the image's nginx with the owner's server block, and return a page."""
+    main = "daemon off; pid /tmp/pid; events {} http { access_log off; include conf.d/*.conf; "
+    main += "".join(f"{kind}_temp_path /tmp; " for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    (image.root / "etc/nginx/nginx.conf").write_text(main + "}")  # Debian's own listens on all addresses
+    command = read_only_command(Image({"User": "101:101"}, image.root), "/usr/sbin/nginx", "-e", "stderr")
+    with running(command, name="the image", log=folder / "nginx.log", ready=partial(listens, port)):
+        return urllib3.request("GET", f"http://{LOOPBACK}:{port}/{path}").data
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path):
+    computer = Computer(tmp_path, Path(sys.executable).with_name("kubefolio"))
+    site, runner, port = tmp_path / "notes", tmp_path / "runner", free_port()
+    name = f"x{secrets.token_hex(8)}"  # of a node, an application and a host
+    files = write_own_site(site, engine)
+    (site / "Dockerfile").write_text(re.sub(r"FROM \S+", "FROM localhost/base", files["Dockerfile"]))
+    (site / "nginx.conf").write_text(files["nginx.conf"].replace("80", f"{LOOPBACK}:{port}"))
+    objects = [thing("v1", "Node", f"/{name}-1"), *release(name, name)]
+    objects += release("jellyfin", "jellyfin", host=name, web="jellyfin/jellyfin:10.11.3")
+    (tmp_path / "cluster.yaml").write_text(yaml.safe_dump({"apiVersion": "v1", "kind": "List", "items": objects}))
+    shop.pip("wheel", f"--wheel-dir={shop.folder}/wheels", "mkdocs-minify-plugin")
+    shop.download("zensical")
+
+    def owner(script):
+        return computer.run(site, "sh", "-ec", script, KUBEFOLIO_ALIAS_KEY=KEY)
+
+    owner("git init; git remote add origin https://github.com/ann/notes; kubefolio init --from ../cluster.yaml --yes")
+    follow_advice(site, owner("kubefolio init --deploy own --yes"))
+    owner("kubefolio review --yes; kubefolio snapshot; kubefolio snapshot --private")
+    owner("git add .; git commit --message=site; git clone . ../runner")
+    private = f"{KEY}|{name}|{AUDIT}"
+    of_other_tests = search(AUDIT, shop.folder / "store")
+    assert {Path(file).name for file in search(AUDIT, site)} == {"private.json", "history.jsonl"}, "the control"
+
+    log = run_workflow(computer, shop, runner)
+    assert log.endswith("exit 0\n"), log
+    image = shop.open("ghcr.io/ann/notes:1", log)
+    assert b"10.11.3" in fetch_page(image, port, tmp_path, "cluster/applications/jellyfin/").replace(b"&#46;", b".")
+    assert set(search(private, shop.folder / "store", runner)) <= set(of_other_tests)
+    assert not re.search(private, image.said + owner("git log --patch"))
+
+    (runner / "docs/rack.md").write_text(f"# The rack\n\nOpen {name}.hollowpine.net.\n")
+    log = run_workflow(computer, shop, runner)
+    assert "docs/rack.md:3" in log
+    assert not re.search(f"{private}|exit 0", log)
+    assert "Set the secret KUBEFOLIO_ALIAS_KEY" in run_workflow(computer, shop, runner, key="")

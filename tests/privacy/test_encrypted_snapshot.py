@@ -1,0 +1,240 @@
+"""A site in a public repository: its encrypted snapshot, its key and its Git hook."""
+
+import gzip
+import json
+import random
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+import yaml
+
+from kubefolio import api
+from kubefolio.cli.deploy.files import has_plain_snapshot
+from kubefolio.config.load import load_settings
+from kubefolio.privacy.aliases import ALIAS, Aliases, AliasSettings, table_path
+from kubefolio.privacy.encryption import decrypt, derive_identity, encrypt
+from tests.engines.sites import SmallSite
+from tests.model.manifests import thing
+from tests.privacy.releases import DOMAIN, release, run_in_terminal
+from tests.real.servers.programs import find_program
+from tests.scaffold.test_beside import git
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
+
+VARIABLE = "KUBEFOLIO_ALIAS_KEY"
+KEY, OTHER_KEY = (random.Random(seed).randbytes(32).hex() for seed in (1, 2))  # noqa: S311
+HOST, NODE, HIDDEN, ALIASED = NAMES = (f"charts.{DOMAIN}", "loft-nuc-02", "marlow-ledger", "quince-notes")
+PASSWORD = "correct-horse-7"
+
+
+def write_cluster(*more):
+    objects = [thing("v1", "Node", f"/{NODE}"), *release("grafana", host="charts", web="grafana/grafana:11.2.0")]
+    objects += [*release(HIDDEN, HIDDEN), *release(ALIASED, ALIASED), *more]
+    Path("../dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+
+
+def commit():
+    git("add", "--all")
+    git("commit", "--message=Edit")
+
+
+def list_choices(key):
+    code = Aliases(key.encode(), {}).code
+    return {"hide": [code(HIDDEN)], "alias": [code(ALIASED)]}
+
+
+@pytest.fixture
+def site(tmp_path, monkeypatch):
+    """Work in a site that nothing publishes yet."""
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
+    monkeypatch.setenv(VARIABLE, KEY)
+    site = SmallSite(tmp_path / "web")
+    sources = {"kubernetes": {"dump": "../dump.json"}}
+    site.configure(sources=sources, only=["applications"], private_values=[PASSWORD], max_age="36500d")
+    fingerprint = Aliases(KEY.encode(), {}).identify_key()
+    site.write("public.yml", yaml.safe_dump({"audit": "hide", "names": list_choices(KEY), "key": fingerprint}))
+    monkeypatch.chdir(site.folder)
+    write_cluster()
+    git("init")
+    git("remote", "add", "origin", "https://github.com/me/web")
+    return site
+
+
+@pytest.fixture
+def saved(site):
+    site.succeed("snapshot", "snapshot.age")
+    return site
+
+
+@pytest.mark.parametrize("key", [KEY.encode(), OTHER_KEY.encode()])
+def test_age_opens_our_file_and_we_open_its(key, tmp_path):
+    (tmp_path / "identity").write_text(derive_identity(key))
+    age = [find_program("age"), "--identity", tmp_path / "identity"]
+    assert gzip.decompress(subprocess.check_output([*age, "--decrypt"], input=encrypt(b"ours", key))) == b"ours"
+    assert decrypt(subprocess.check_output([*age, "--encrypt"], input=gzip.compress(b"its")), key, "") == b"its"
+
+
+def test_a_key_has_the_same_identity_in_every_release():
+    assert derive_identity(KEY.encode()).endswith("RE77HZ9YJVLXAQG730VA")
+
+
+def test_the_file_has_the_public_snapshot_and_the_names_but_no_private_value(saved):
+    text = decrypt(Path("snapshot.age").read_bytes(), KEY.encode(), "").decode()
+    contents = json.loads(text)
+    assert {known["value"] for known in contents["names"]["private"]} >= set(NAMES)
+    assert [name for name in NAMES if name in json.dumps(contents["snapshot"])] == []
+    assert PASSWORD not in text
+    assert api.read_snapshot("snapshot.age").edition == "public"
+    assert "never has private data" in saved.refuse("snapshot", "--private", "all.age", code=2)
+
+
+def test_a_new_workflow_builds_in_a_clone_and_stops_at_each_private_name(site, tmp_path, monkeypatch):
+    site.succeed("init", "--deploy", "pages")
+    site.succeed("snapshot")
+    commit()
+    assert "scorecard" not in site.read("history.jsonl")
+    git("clone", ".", "../runner")
+    runner = SmallSite(tmp_path / "runner")
+    for variable in ("XDG_DATA_HOME", "XDG_CACHE_HOME"):
+        monkeypatch.setenv(variable, str(runner.folder / ".home"))
+    *_, step, upload, _ = yaml.safe_load(site.read(".github/workflows/site.yml"))["jobs"]["site"]["steps"]
+    assert step["env"][VARIABLE] == "${{ secrets.KUBEFOLIO_ALIAS_KEY }}"
+    assert upload["with"]["include-hidden-files"]
+    build = step["run"].split()[1:]
+    runner.succeed(*build)
+    on_disk = b"".join(runner.read_all().values())
+    assert [name for name in (*NAMES, KEY) if name.encode() in on_disk] == []
+    for name in NAMES:
+        runner.write("docs/index.md", f"# Home\n\nLast week, {name} was slow.\n")
+        outcome = runner.run(*build)
+        assert outcome.code == 1
+        assert "docs/index.md:3" in outcome.output
+        assert name not in outcome.output
+
+
+@pytest.mark.parametrize("command", ["snapshot", "build --from snapshot.age"])
+@pytest.mark.parametrize(
+    ("key", "length", "remedy"),
+    [
+        ("", None, f"Set the secret {VARIABLE}"),
+        (OTHER_KEY, None, "another alias key"),
+        (KEY, -9, "Restore it"),
+        (KEY, 0, "Restore it"),
+    ],
+)
+def test_a_file_that_cannot_be_opened_gets_its_remedy_and_stays(saved, monkeypatch, command, key, length, remedy):
+    file = Path("snapshot.age")
+    data = file.read_bytes()[:length]
+    file.write_bytes(data)
+    monkeypatch.setenv(VARIABLE, key)
+    outcome = saved.run(*command.split())
+    assert outcome.code
+    assert remedy in outcome.output.strip().splitlines()[0]
+    assert file.read_bytes() == data
+
+
+@pytest.mark.parametrize("key", ["a" * 16, "a" * 64, "my cluster is on a shelf"])
+def test_a_weak_key_encrypts_nothing(site, monkeypatch, key):
+    monkeypatch.setenv(VARIABLE, key)
+    assert "review --old-key" in site.refuse("snapshot", "snapshot.age", code=2)
+
+
+def test_a_plain_snapshot_cannot_be_encrypted_without_the_names(site):
+    site.succeed("snapshot")
+    assert "lacks the names" in site.refuse("snapshot", "--from", "snapshot.json", "snapshot.age", code=2)
+
+
+def test_a_plain_site_stays_plain_until_one_step_moves_it_and_diff_reads_both(site):
+    site.succeed("snapshot")
+    commit()
+    site.succeed("init", "--deploy", "pages")
+    assert "--from snapshot.json" in site.read(".github/workflows/site.yml")
+    write_cluster(*release("jellyfin", "jellyfin", web="jellyfin/jellyfin:10.11.3"))
+    assert "Earlier commits still have snapshot.json" in site.succeed("init", "--encrypt")
+    commit()
+    assert git("ls-files", "snapshot*") == "snapshot.age"
+    assert "--from snapshot.age" in site.read(".github/workflows/site.yml")
+    assert "scorecard" not in site.read("history.jsonl")
+    assert "jellyfin" in site.succeed("diff", "HEAD~", "HEAD")
+    assert "jellyfin" not in site.succeed("diff")
+
+
+@pytest.mark.parametrize("has_old_key", [True, False])
+def test_a_new_key_keeps_the_choices_and_the_history(saved, monkeypatch, has_old_key):
+    old_aliases = set(ALIAS.findall(saved.read("history.jsonl")))
+    assert old_aliases
+    shutil.move(table_path(AliasSettings()), "../old")
+    if has_old_key:
+        Path("../old").write_text(f"{KEY}\n")
+    monkeypatch.setenv(VARIABLE, OTHER_KEY)
+    step = saved.succeed("review", "--old-key", "../old").rpartition("Next: kubefolio")[2]
+    assert yaml.safe_load(saved.read("public.yml"))["names"] == list_choices(OTHER_KEY)
+    assert old_aliases.isdisjoint(ALIAS.findall(saved.read("history.jsonl")))
+    (translated,) = api.read_history("history.jsonl")
+    Path("history.jsonl").unlink()
+    saved.succeed(*step.split())
+    assert api.read_history("history.jsonl")[-1].applications == translated.applications
+    saved.succeed("build", "--from", "snapshot.age")
+
+
+def test_a_new_key_keeps_an_accepted_line(saved, monkeypatch):
+    saved.write("docs/index.md", f"# Home\n\nI  keep {ALIASED}.\n")
+    run_in_terminal(saved, "review", {"only a word": "yes"})
+    assert "word-" in saved.read("public.yml")
+    Path("../old").write_text(KEY)
+    monkeypatch.setenv(VARIABLE, OTHER_KEY)
+    saved.succeed("review", "--old-key", "../old")
+    saved.succeed("build", "--from", "snapshot.age")
+
+
+@pytest.mark.parametrize(("old", "problem"), [("b" * 64, "has neither"), ('{"name-bcdfghj": "a"}', "can't tell")])
+def test_another_old_key_or_table_changes_nothing(site, monkeypatch, old, problem):
+    Path("../old").write_text(old)
+    monkeypatch.setenv(VARIABLE, OTHER_KEY)
+    assert problem in site.refuse("review", "--old-key", "../old", code=2)
+
+
+def test_review_names_the_files_and_links_that_undo_an_alias(site):
+    assert "undoes" not in site.succeed("review", "--yes")
+    site.write(f"docs/apps/{ALIASED}.md", "A note.\n")
+    site.write("docs/index.md", f"# Home\n\n[Charts](app:grafana)\n[Money](app:{HIDDEN})\n")
+    (warning,) = (line for line in site.succeed("review", "--yes").splitlines() if "undoes" in line)
+    assert "docs/apps/" in warning
+    assert warning.endswith(".md, docs/index.md:4.")
+    assert ALIASED not in warning
+
+
+def test_the_hook_stops_a_private_host_even_if_only_the_staged_page_has_it(saved):
+    saved.succeed("init", "--deploy", "pages", "--hook")
+    saved.write("docs/index.md", f"# Home\n\n{HOST}\n")
+    with pytest.raises(subprocess.CalledProcessError) as stopped:
+        commit()
+    assert "docs/index.md:3" in stopped.value.stderr
+    saved.write("docs/index.md", "# Home\n")
+    with pytest.raises(subprocess.CalledProcessError):
+        git("commit", "--message=Again")
+    commit()
+    assert git("status", "--porcelain") == ""
+
+
+def test_the_hook_is_only_offered_and_replaces_none(site):
+    hook = Path(".git/hooks/pre-commit")
+    assert "kubefolio init --hook" in site.succeed("init", "--deploy", "pages")
+    assert not hook.exists()
+    hook.write_text("mine")
+    assert "put this line first" in site.succeed("init", "--hook")
+    assert hook.read_text() == "mine"
+
+
+def test_a_plain_snapshot_in_an_unpushed_commit_or_on_a_collectors_branch_still_counts(site):
+    site.succeed("snapshot")
+    commit()
+    site.succeed("init", "--encrypt")
+    commit()
+    settings = load_settings(Path("mkdocs.yml"))
+    assert has_plain_snapshot(settings)
+    git("update-ref", "refs/remotes/origin/snapshots/home", "HEAD~")
+    assert not has_plain_snapshot(settings)
+    assert "Set collector.encrypt: true" in site.succeed("init", "--deploy", "image")

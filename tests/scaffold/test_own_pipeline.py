@@ -1,0 +1,141 @@
+"""The owner's own pipeline gets the lines that it lacks, and has none left once they're changed."""
+
+from pathlib import Path
+
+import click
+import pytest
+
+from kubefolio.cli.deploy.own_pipeline import check_own_pipeline
+from kubefolio.cli.terminal.output import show
+from kubefolio.config.settings import Settings
+from tests.engines.sites import SmallSite
+from tests.scaffold.own_site import HOST, follow_advice
+from tests.scaffold.test_beside import git, load, own_files  # noqa: F401  # a fixture
+from tests.scaffold.test_upgrade import init
+
+WORKFLOW = Path(".github/workflows/image.yml")
+KEY = "KUBEFOLIO_ALIAS_KEY"
+SECRET = "${{ secrets.KUBEFOLIO_ALIAS_KEY }}"
+INSTALL = "pip install -r vendor/requirements.txt"
+MOUNT = "RUN --mount=type=secret,id=alias-key,mode=0444"
+BUILD = f"{KEY}_FILE=/run/secrets/alias-key KUBEFOLIO_EDITION=public kubefolio build --from snapshot.age"
+
+
+def check():
+    Path("snapshot.age").touch()
+    return list(check_own_pipeline(Settings(history="history.jsonl")))
+
+
+@pytest.fixture
+def follow(capsys):
+    def follow():
+        with click.Context(click.Command("doctor")):
+            show(check())
+        follow_advice(Path(), capsys.readouterr().out)
+        assert [finding for finding in check() if finding.level != "ok"] == []
+
+    return follow
+
+
+def write_steps(steps, on="push"):
+    WORKFLOW.write_text(f"on: {on}\njobs:\n a:\n  steps:\n  - {steps}\n  - run: docker build ./api\n")
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("RUN zensical build", f"RUN {INSTALL}\n{MOUNT} {BUILD}"),
+        ("RUN A=b mkdocs build -f prod.yml", f"RUN {INSTALL}\n{MOUNT} {BUILD.replace(' ', ' A=b ', 1)} -f prod.yml"),
+        ("RUN kubefolio build", f"RUN {INSTALL}\n{MOUNT} {BUILD}"),
+        (f"RUN {INSTALL} && kubefolio build --from snapshot.json", f"RUN {INSTALL}\n{MOUNT} {BUILD}"),
+        ("RUN ls \\\n  && mkdocs build \\\n  && ls", f"RUN ls \\\n  && {INSTALL}\n{MOUNT} {BUILD} \\\n  && ls"),
+        ("RUN cd /a && \\\n  mkdocs build", f"{MOUNT} cd /a && \\\n  {INSTALL} && {BUILD}"),
+    ],
+)
+def test_a_dockerfile_mounts_the_key_after_installing(follow, old, new):
+    start = "FROM python:3.13\nCOPY . .\n# mkdocs build\n"
+    Path("Dockerfile").write_text(f"{start}{old}\n")
+    follow()
+    assert Path("Dockerfile").read_text() == f"{start}{new}\n"
+
+
+@pytest.mark.parametrize(
+    ("inputs", "others"),
+    [
+        ("", []),
+        ("with: {push: true}", []),
+        ("with:\n      context: .\n      file: ./Dockerfile", []),
+        ("with:\n      secrets: a=b # mine", ["a=b"]),
+        ("with:\n      secrets: |\n        a=b\n        c=d", ["a=b", "c=d"]),
+    ],
+)
+def test_the_action_gets_the_key_beside_its_other_secrets(follow, inputs, others):
+    write_steps(f"uses: docker/build-push-action@v6\n    {inputs}")
+    follow()
+    step, _ = load(WORKFLOW)["jobs"]["a"]["steps"]
+    assert set(step["with"]["secrets"].splitlines()) == {f"alias-key={SECRET}", *others}
+
+
+@pytest.mark.parametrize(
+    "step",
+    [
+        "run: docker build -t a .",
+        "name: Build\n    env:\n      A: b\n    run: |\n      docker buildx build \\\n        --file Dockerfile .",
+        "run: mkdocs build",
+        "run: mkdocs gh-deploy --force",
+    ],
+)
+def test_only_the_step_that_builds_the_site_gets_the_key_and_forks_skip_it(follow, step):
+    if "mkdocs" in step:
+        Path("Dockerfile").unlink()
+    write_steps(step, on="[push, pull_request]")
+    follow()
+    job = load(WORKFLOW)["jobs"]["a"]
+    assert job["steps"][0]["env"][KEY] == SECRET
+    assert job["steps"][1] == {"run": "docker build ./api"}
+    assert "head.repo.fork" in job["if"]
+
+
+def test_a_job_on_gitlab_passes_its_variable(follow):
+    WORKFLOW.unlink()
+    Path(".gitlab-ci.yml").write_text("image-job:\n  script:\n    - buildah bud -t $IMAGE .\n")
+    follow()
+    assert load(".gitlab-ci.yml")["image-job"]["script"] == [f"buildah bud --secret id=alias-key,env={KEY} -t $IMAGE ."]
+
+
+def test_the_context_has_the_data_and_nothing_private(follow):
+    Path(".dockerignore").write_text("*.txt\n*.jsonl\n")
+    follow()
+    assert Path(".dockerignore").read_text().split()[2:] == ["!history.jsonl", "private.json", ".kubefolio"]
+
+
+@pytest.mark.parametrize(
+    ("step", "on", "problem"),
+    [
+        ("run: make image", "push", "found no step that passes the key"),
+        (f"run: docker build --build-arg {KEY} .", "push", "into the image"),
+        (f"with:\n      build-args: |\n        A=b\n        K={SECRET}", "push", "into the image"),
+        (f"run: echo {SECRET}", "pull_request_target", "can give a fork"),
+    ],
+)
+def test_a_key_that_is_not_passed_or_is_given_away_is_named(follow, step, on, problem):
+    follow()
+    write_steps(step, on)
+    assert problem in str(check())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("again", ["own", "image", "pages"])
+def test_init_only_writes_what_the_pipeline_installs_also_in_an_upgrade(again):
+    SmallSite(Path()).succeed("init", "--yes")
+    git("add", ".")
+    follow_advice(Path(), init("own"))
+    assert "change this line" not in init(again)
+    assert git("ls-files", "--others", "--directory") == "vendor/"
+    assert not Path("vendor/kubefolio").exists()
+
+
+def test_a_path_in_the_sites_url_is_refused_for_a_route():
+    site = SmallSite(Path())
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace(f"{HOST}/", f"{HOST}/handbook/"))
+    assert f"{HOST}/handbook" in site.refuse("init", "--deploy", "image", code=2)
