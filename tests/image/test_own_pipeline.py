@@ -3,6 +3,7 @@
 The workflow's command runs in a clone, with buildah in place of Docker, and Debian in place of the base images.
 """
 
+import json
 import re
 import secrets
 import shlex
@@ -27,8 +28,8 @@ from tests.scaffold.own_site import follow_advice, write_own_site
 pytestmark = test_image.pytestmark
 
 KEY = secrets.token_hex(32)
-AUDIT = r'"scorecard\.share": ?[0-9]|"run_as_non_root": ?(true|false|null)'
-"""A hidden total as a history has it, and a weak point as a snapshot has it."""
+AUDIT = r'"run_as_non_root": ?(true|false|null)'
+"""A weak point, as a snapshot has it."""
 
 
 def run_workflow(computer, shop, runner, key=KEY):
@@ -67,20 +68,20 @@ def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path
     (site / "nginx.conf").write_text(files["nginx.conf"].replace("80", f"{LOOPBACK}:{port}"))
     objects = [thing("v1", "Node", f"/{name}-1"), *release(name, name)]
     objects += release("jellyfin", "jellyfin", host=name, web="jellyfin/jellyfin:10.11.3")
-    (tmp_path / "cluster.yaml").write_text(yaml.safe_dump({"apiVersion": "v1", "kind": "List", "items": objects}))
+    (tmp_path / "cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
     shop.pip("wheel", f"--wheel-dir={shop.folder}/wheels", "mkdocs-minify-plugin")
     shop.download("zensical")
 
     def owner(script):
         return computer.run(site, "sh", "-ec", script, KUBEFOLIO_ALIAS_KEY=KEY)
 
-    owner("git init; git remote add origin https://github.com/ann/notes; kubefolio init --from ../cluster.yaml --yes")
+    owner("git init; git remote add origin https://github.com/ann/notes; kubefolio init --from ../cluster.json --yes")
     follow_advice(site, owner("kubefolio init --deploy own --yes"))
     owner("kubefolio review --yes; kubefolio snapshot; kubefolio snapshot --private")
     owner("git add .; git commit --message=site; git clone . ../runner")
     private = f"{KEY}|{name}|{AUDIT}"
     of_other_tests = search(AUDIT, shop.folder / "store")
-    assert {Path(file).name for file in search(AUDIT, site)} == {"private.json", "history.jsonl"}, "the control"
+    assert {Path(file).name for file in search(AUDIT, site)} == {"private.json"}, "the control"
 
     log = run_workflow(computer, shop, runner)
     assert log.endswith("exit 0\n"), log

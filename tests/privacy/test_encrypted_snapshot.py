@@ -94,7 +94,6 @@ def test_a_new_workflow_builds_in_a_clone_and_stops_at_each_private_name(site, t
     site.succeed("init", "--deploy", "pages")
     site.succeed("snapshot")
     commit()
-    assert "scorecard" not in site.read("history.jsonl")
     git("clone", ".", "../runner")
     runner = SmallSite(tmp_path / "runner")
     for variable in ("XDG_DATA_HOME", "XDG_CACHE_HOME"):
@@ -156,7 +155,6 @@ def test_a_plain_site_stays_plain_until_one_step_moves_it_and_diff_reads_both(si
     commit()
     assert git("ls-files", "snapshot*") == "snapshot.age"
     assert "--from snapshot.age" in site.read(".github/workflows/site.yml")
-    assert "scorecard" not in site.read("history.jsonl")
     assert "jellyfin" in site.succeed("diff", "HEAD~", "HEAD")
     assert "jellyfin" not in site.succeed("diff")
 
@@ -197,6 +195,8 @@ def test_another_old_key_or_table_changes_nothing(site, monkeypatch, old, proble
 
 
 def test_review_names_the_files_and_links_that_undo_an_alias(site):
+    write_cluster(*release("portfolio", "portfolio"))
+    site.write("docs/more.md", '{{ portfolio("volumes") }}')
     assert "undoes" not in site.succeed("review", "--yes")
     site.write(f"docs/apps/{ALIASED}.md", "A note.\n")
     site.write("docs/index.md", f"# Home\n\n[Charts](app:grafana)\n[Money](app:{HIDDEN})\n")
@@ -238,3 +238,17 @@ def test_a_plain_snapshot_in_an_unpushed_commit_or_on_a_collectors_branch_still_
     git("update-ref", "refs/remotes/origin/snapshots/home", "HEAD~")
     assert not has_plain_snapshot(settings)
     assert "Set collector.encrypt: true" in site.succeed("init", "--deploy", "image")
+
+
+def test_a_strict_check_in_ci_only_asks_for_the_names_that_a_review_does(site, monkeypatch):
+    parts = release(ALIASED, ALIASED, worker="redis:7", db="postgres:17")
+    parts.append(thing("v1", "Namespace", f"/{ALIASED}"))
+    write_cluster(*parts)
+    run_in_terminal(site, "review")
+    site.succeed("snapshot", "snapshot.age")
+    site.succeed("check", "--strict", "--from", "snapshot.age")
+    write_cluster(*parts, thing("v1", "Namespace", "/heron"), *release("heron", "heron"))
+    site.succeed("snapshot")
+    assert "to review" in site.refuse("check", "--strict", "--from", "snapshot.age")
+    monkeypatch.delenv(VARIABLE)
+    site.refuse("check", "--from", "snapshot.age", code=3)

@@ -27,6 +27,7 @@ from kubefolio.core.page_text import BEFORE_TARGET, blank_code
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.measures.applications import NOT_LISTED, explain_unknown
@@ -42,7 +43,7 @@ from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.gate import SHOWN
 from kubefolio.privacy.known import ORDER, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
-from kubefolio.privacy.review import list_groups
+from kubefolio.privacy.review import drop_derived, list_groups
 from kubefolio.rendering.components.verdict import MY_WORD
 from kubefolio.rendering.portfolio.profile import claim_targets
 
@@ -92,7 +93,8 @@ def check_command(
     }
     built = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
     names = site.edition.names
-    reviewed = check_names(names, strict=strict) if names and not site.edition.facts.example else ()
+    shown = [cluster.facts for cluster in site.edition.clusters]
+    reviewed = check_names(names, strict=strict, shown=shown) if names and not site.edition.facts.example else ()
     ctx.exit(
         show(
             [
@@ -225,9 +227,9 @@ def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> I
                 yield Finding(level, f"{problem}.\n{step}", "Names", page, line)
 
 
-def check_names(names: Names, *, strict: bool = False) -> Iterator[Finding]:
+def check_names(names: Names, *, strict: bool = False, shown: Collection[FactSet] = ()) -> Iterator[Finding]:
     """Yield undecided names; the owner's own as aliases, since CI logs may be public."""
-    groups = list_groups(names)
+    groups = [drop_derived(group, names, shown) for group in list_groups(names)]
     total = sum(len(group.answers) for group in groups)
     new = sum(len(group.new) for group in groups)
     if not new:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
@@ -17,7 +16,7 @@ from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
-from kubefolio.core.errors import SettingsError, SnapshotError, SourceError
+from kubefolio.core.errors import LockedSnapshotError, SettingsError, SnapshotError, SourceError
 from kubefolio.core.programs import run
 from kubefolio.core.terminal import plain
 from kubefolio.core.versions import find_direction
@@ -46,6 +45,7 @@ from kubefolio.pipeline.recording.history import read_example_history, skim_coll
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
+from kubefolio.privacy.aliases import KEY
 from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.scaffold.record import name_snapshot
@@ -284,9 +284,14 @@ def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None)
     if not commit:
         return open_snapshot(file, settings.aliases).facts
     for name in (file.name, PUBLIC_FILE):  # the commit may be from before it was encrypted
-        with suppress(SourceError):
+        try:
             data = git.run(file.absolute().parent, ["cat-file", "blob", f"{commit}:./{name}"], timeout_s=30)
             return parse_snapshot(data, f"{commit}:{name}", settings.aliases).facts
+        except SourceError:
+            continue
+        except LockedSnapshotError as error:
+            advice = f"Set {KEY}. Across a change of key, compare two dates instead"
+            raise LockedSnapshotError(f"{commit}:{name}: needs the alias key of that commit. {advice}") from error
     raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: git log -- {file.name}")
 
 

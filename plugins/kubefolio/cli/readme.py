@@ -16,7 +16,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.readme import Readme, find_stale, read_readme
-from kubefolio.privacy.review import list_groups
+from kubefolio.privacy.review import drop_derived, list_groups
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.readme.regions import Region
 
@@ -70,10 +70,13 @@ def _find_unread(site: OwnSite) -> Iterator[Finding]:
 
 def _find_undecided(site: OwnSite) -> Iterator[Finding]:
     names = site.edition.names
-    groups = list_groups(names) if names else ()
+    shown = [cluster.facts for cluster in site.edition.clusters]
+    groups = [drop_derived(group, names, shown) for group in list_groups(names)] if names else []
     if undecided := sum(len(group.new) for group in groups if group.kind in ("names", "nodes")):
         text = f"{undecided} to review; until then, private ones are left out"
-        yield Finding("warning", text, "Names", next=_spell_command("review"))
+        has_only_aliases = not any(cluster.is_live or cluster.has_real_names for cluster in site.edition.clusters)
+        step = "kubefolio review  # where the cluster can be read" if has_only_aliases else _spell_command("review")
+        yield Finding("warning", text, "Names", next=step)
 
 
 def _spell_command(*arguments: str) -> str:

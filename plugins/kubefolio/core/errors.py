@@ -41,6 +41,10 @@ class SnapshotError(KubefolioError):
     """A snapshot is missing, invalid, or has an unsupported schema."""
 
 
+class LockedSnapshotError(SnapshotError):
+    """A snapshot is encrypted, and its key isn't here."""
+
+
 class LedgerError(KubefolioError):
     """Claims have mistakes; the message has a line for each."""
 

@@ -230,7 +230,7 @@ def _read_cluster(
                 raise
             warn(str(error))
             return _Unredacted(replace(read.cluster, facts=unread(_OTHER_CLUSTER)), None)
-    elif facts.edition == "public":
+    elif facts.edition == "public" and (settings.edition == "private" or not read.stored_names):
         consequence = ", so the private site shows no more" if settings.edition == "private" else ""
         warn(Remark(f"the snapshot has public data only{consequence}"))
     return read

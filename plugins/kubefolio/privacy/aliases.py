@@ -146,7 +146,8 @@ def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
 
 def _checked(text: str, where: str) -> bytes:
     if len(text) < MIN_KEY_CHARACTERS:
-        raise SettingsError(f"{where}: the alias key must have at least {MIN_KEY_CHARACTERS} characters")
+        advice = "Put your whole key there, or remove it to get a new one"
+        raise SettingsError(f"{where}: the alias key must have at least {MIN_KEY_CHARACTERS} characters. {advice}")
     return text.encode()
 
 

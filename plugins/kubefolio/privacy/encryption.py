@@ -7,10 +7,11 @@ import zlib
 from importlib import import_module
 from types import ModuleType
 
-from kubefolio.core.errors import SettingsError, SnapshotError
+from kubefolio.core.errors import LockedSnapshotError, SettingsError, SnapshotError
 from kubefolio.privacy.aliases import KEY
 
 AGE_HEADER = b"age-encryption.org/"
+TO_CHANGE_KEY = "For a new key, name the old one or your aliases.json: kubefolio review --old-key FILE"
 _GENERATED_KEY = re.compile(rb"[0-9a-fA-F]{64}")
 _FEWEST_DISTINCT_DIGITS = 10
 """One random key in a trillion has fewer."""
@@ -43,10 +44,11 @@ def decrypt(data: bytes, key: bytes, name: str) -> bytes:
     try:
         return gzip.decompress(age.decrypt(data, [identity]))
     except (age.DecryptError, OSError, EOFError, zlib.error) as error:
-        problem = "is damaged. Restore it from Git"
         if "No matching keys" in str(error):  # pyrage has one class for all errors
-            problem = f"was encrypted with another alias key. Set {KEY} to that key"
-        raise SnapshotError(f"{name}: {problem}, or replace the file: kubefolio snapshot --accept-loss") from error
+            advice = f"Set {KEY} to that key. {TO_CHANGE_KEY}"
+            raise LockedSnapshotError(f"{name}: was encrypted with another alias key. {advice}") from error
+        advice = "Restore it from Git, or replace it: kubefolio snapshot --accept-loss"
+        raise SnapshotError(f"{name}: is damaged. {advice}") from error
 
 
 def derive_identity(key: bytes) -> str:

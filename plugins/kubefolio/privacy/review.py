@@ -1,13 +1,14 @@
 """The names that `kubefolio review` asks about, in groups with suggestions."""
 
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 
 import msgspec
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.zones import locate
+from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.applications.belongings import HiddenBelongings, list_applications
 from kubefolio.privacy.decisions import Answer, Choice, Decisions
 from kubefolio.privacy.hosts import SHARED_SUFFIX, Publisher, image_host, is_on_tailnet, list_domains, plain, url_host
@@ -75,6 +76,16 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         group("commits", "Commit messages", collected["commits"], decisions.commits, "hide"),
     )
     return tuple(listed_group for listed_group in groups if listed_group.answers)
+
+
+def drop_derived(group: Group, names: Names, shown: Collection[FactSet]) -> Group:
+    """Return a group without the aliases that no review asks about, such as a snapshot's for `name-7dk2m9q-db`."""
+    if group.kind != "names" or not shown or any(facts.withheld is None for facts in shown):
+        return group
+    asked = {alias for facts in shown for alias in facts.withheld or ()}
+    return replace(
+        group, new=frozenset(name for name in group.new if not ALIAS.search(name) or names.alias_of(name) in asked)
+    )
 
 
 def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Names) -> Iterator[Group]:

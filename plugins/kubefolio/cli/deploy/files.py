@@ -208,7 +208,13 @@ def _has_private_files() -> bool:
 
 def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Finding:
     """Return whether everything is pushed, to the repository that Argo CD reads."""
-    may_be_public = may_be_public and not _has_private_files()
+    has_private_files = _has_private_files()
+    may_be_public = may_be_public and not has_private_files
+    caution = (
+        ".\nA push includes your private pages. For a public repository, let Git ignore them"
+        if has_private_files
+        else ""
+    )
     steps = [] if run("git", "rev-parse", "--git-dir") else ["git init"]
     if steps or run("git", "status", "--porcelain", "."):
         steps.append(COMMIT)
@@ -225,7 +231,7 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
         name = shlex.quote(repository.root.resolve().name)
         visibility = "--public" if may_be_public else "--private"
         steps.append(f"gh repo create {name} {visibility} --source {repository.root} --push  # or elsewhere")
-        return Finding("error", "not pushed to a repository yet", "Git", next="\n".join(steps))
+        return Finding("error", f"not pushed to a repository yet{caution}", "Git", next="\n".join(steps))
     if wanted != remote:
         text = f"pushed to {remote}, but {find_application()} names {wanted}"
         if not remote.startswith("http"):  # `init` can't turn it into a URL for the cluster
@@ -235,7 +241,7 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
     if steps or run("git", "rev-list", "--count", "@{push}..HEAD") != "0":
         steps.append("git push" if run("git", "rev-parse", "@{push}") else "git push --set-upstream origin HEAD")
         steps[-1] += "" if may_be_public else ONLY_PRIVATE
-        return Finding("error", "your last changes aren't pushed", "Git", next="\n".join(steps))
+        return Finding("error", f"your last changes aren't pushed{caution}", "Git", next="\n".join(steps))
     if run("git", "rev-list", "origin/HEAD..HEAD"):
         return Finding("warning", "your last changes aren't on the default branch, which CI builds", "Git")
     return Finding("ok", f"pushed to {remote.removeprefix('https://')}", "Git")

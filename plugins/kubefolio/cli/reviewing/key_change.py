@@ -123,8 +123,9 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
     """Yield what couldn't be translated."""
     is_read = all(cluster.sources.is_live for cluster in clusters)
     if not (has_old_key and is_read):
-        yield "Past uptime and requests now only count in the totals, and not for each host"
-    if not is_read:
+        lacking = "Prometheus" if has_old_key else "the old key"
+        yield f"Without {lacking}, the history's uptime and requests only stay in the totals, and not for each host"
+    if not is_read and any(is_encrypted(cluster.snapshot or "") for cluster in clusters):
         yield "The cluster wasn't read, so a private name that your aliases.json lacks will look like a new one"
     if not has_old_key and run("git", "for-each-ref", "refs/remotes/origin/snapshots/"):
         yield "An encrypted branch only opens with the old key, which the collector's Secret kubefolio-aliases has"

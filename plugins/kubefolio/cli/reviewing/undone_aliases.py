@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,9 +17,12 @@ from kubefolio.pipeline.own_pages.own_texts import INSTRUCTIONS, find_published_
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.names import Names, key_of, list_key_runs
+from kubefolio.privacy.unapproved import list_our_words
 from kubefolio.scaffold.layout import read_if_there
 
 _MOST_PLACES = 8
+_APPLICATION = re.compile(r"(?:app:|apps/|@|(?:name|application)=)\W*([\w./-]+)|^applications:((?s:.*))")
+"""Where a word can only mean an application."""
 
 
 def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding]:
@@ -26,12 +30,12 @@ def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding
     private = names.refused.intersection(map(key_of, names.list_titles()))
     places = []
     for file in _list_committed(settings) if private else ():
-        in_path = sorted(private.intersection(list_key_runs(file)))
+        in_path = sorted(_find_names(file, private))
         shown = file if is_owners_terminal() else conceal_in_path(file, in_path)
         if in_path:
             places.append(shown)
         for line, text in _list_instructions(file):
-            if private.intersection(list_key_runs(text)):
+            if _find_names(text, private):
                 places.append(f"{shown}:{line}")
     if places:
         listed = shorten(list(dict.fromkeys(places)), _MOST_PLACES)
@@ -40,6 +44,13 @@ def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding
             "If the repository is public, remove the name there. Earlier commits keep it.",
         )
         yield Finding("warning", "\n".join(lines))
+
+
+def _find_names(text: str, private: frozenset[str]) -> frozenset[str]:
+    """Return the private names in a text. One that every site has, such as `notes`, must be used as a name."""
+    used_as_names = " ".join(map("".join, _APPLICATION.findall(text)))
+    unusual = private.intersection(list_key_runs(text)) - list_our_words()
+    return unusual | private.intersection(list_key_runs(used_as_names))
 
 
 def _list_committed(settings: Settings) -> list[str]:

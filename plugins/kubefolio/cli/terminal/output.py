@@ -15,7 +15,14 @@ import click
 
 from kubefolio.cli.terminal.finding import Finding, Level
 from kubefolio.cli.terminal.installation import name_program
-from kubefolio.core.errors import KubefolioError, LedgerError, PublishError, SettingsError, SourceError
+from kubefolio.core.errors import (
+    KubefolioError,
+    LedgerError,
+    LockedSnapshotError,
+    PublishError,
+    SettingsError,
+    SourceError,
+)
 from kubefolio.core.progress import listen
 from kubefolio.core.terminal import plain, plain_lines
 
@@ -114,7 +121,11 @@ def show_error(error: KubefolioError | OSError, *, step: str = "") -> int:
         file, line = (place[1], int(place[2])) if place else ("", 0)
         reason = message[place.end() :] if place else message
         findings.append(Finding("error", reason, file=file, line=line, next=step))
-    code = 2 if isinstance(error, SettingsError | LedgerError) else 3 if isinstance(error, SourceError) else 1
+    code = 1
+    if isinstance(error, SettingsError | LedgerError):
+        code = 2
+    elif isinstance(error, SourceError | LockedSnapshotError):
+        code = 3
     return show(findings, code=code, err=not _find_format())
 
 

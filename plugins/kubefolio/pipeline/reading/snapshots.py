@@ -6,14 +6,14 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.core.errors import SnapshotError
+from kubefolio.core.errors import LockedSnapshotError, SnapshotError
 from kubefolio.core.files import write_whole
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_MODE, decode_snapshot, encode_snapshot, is_encrypted
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.privacy.aliases import KEY, AliasSettings, has_key, is_key_empty, read_key
-from kubefolio.privacy.encryption import AGE_HEADER, decrypt, encrypt
+from kubefolio.privacy.encryption import AGE_HEADER, TO_CHANGE_KEY, decrypt, encrypt
 from kubefolio.privacy.known import ScanNames
 
 _FORMAT = 1
@@ -55,9 +55,9 @@ def parse_snapshot(data: bytes, name: str, aliases: AliasSettings) -> Snapshot:
     if not (is_encrypted(name) or data.startswith(AGE_HEADER)):
         return Snapshot(decode_snapshot(data, name))
     if not has_key(aliases) or is_key_empty(aliases):
-        raise SnapshotError(
+        raise LockedSnapshotError(
             f"{name}: is encrypted, and there's no alias key here. Set the secret {KEY} "
-            "to the content of ~/.local/share/kubefolio/alias-key on the computer that saved it"
+            f"to the content of your ~/.local/share/kubefolio/alias-key. {TO_CHANGE_KEY}"
         )
     return decode_contents(decrypt(data, read_key(aliases, ignore), name), name)
 
