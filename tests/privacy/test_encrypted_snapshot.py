@@ -64,7 +64,7 @@ def site(tmp_path, monkeypatch):
 
 @pytest.fixture
 def saved(site):
-    site.succeed("snapshot", "snapshot.age")
+    site.succeed("init", "--encrypt")
     return site
 
 

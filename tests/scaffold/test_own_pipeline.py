@@ -5,13 +5,14 @@ from pathlib import Path
 import click
 import pytest
 
+from kubefolio.cli.deploy.files import check_pushed
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline
 from kubefolio.cli.terminal.output import show
 from kubefolio.config.settings import Settings
 from tests.engines.sites import SmallSite
 from tests.scaffold.own_site import HOST, follow_advice
 from tests.scaffold.test_beside import git, load, own_files  # noqa: F401  # a fixture
-from tests.scaffold.test_upgrade import init
+from tests.scaffold.test_upgrade import append, init
 
 WORKFLOW = Path(".github/workflows/image.yml")
 KEY = "KUBEFOLIO_ALIAS_KEY"
@@ -139,3 +140,24 @@ def test_a_path_in_the_sites_url_is_refused_for_a_route():
     site = SmallSite(Path())
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace(f"{HOST}/", f"{HOST}/handbook/"))
     assert f"{HOST}/handbook" in site.refuse("init", "--deploy", "image", code=2)
+
+
+def test_a_dockerfile_above_the_site_keeps_copying_only_the_sites_folder(follow):
+    for name in (".git", ".github", "Dockerfile"):
+        Path(name).rename(f"../{name}")
+    Path("../Dockerfile").write_text("FROM python:3.13\nCOPY notes/ .\nRUN mkdocs build\n")
+    follow()
+    assert Path("../Dockerfile").read_text().count("COPY") == 1
+    assert Path("../.dockerignore").read_text().split() == ["notes/private.json", "notes/.kubefolio"]
+
+
+@pytest.mark.slow
+def test_a_private_page_in_an_earlier_commit_still_needs_a_private_repository():
+    init("own")
+    Path("docs/keys.md").write_text("---\nprivate: true\n---\n")
+    append(Path(".gitignore"), "keys.md\n")
+    assert "--public" in check_pushed("", "").next
+    for command in ("add --force", "rm --cached"):
+        git(*command.split(), "docs/keys.md")
+        git("commit", "--message=Edit")
+    assert "--private" in check_pushed("", "").next

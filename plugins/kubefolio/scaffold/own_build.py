@@ -53,6 +53,11 @@ def is_dockerfile(file: Path) -> bool:
     return "Dockerfile" in file.name or file.name == "Containerfile"
 
 
+def locate_in_context(path: str, dockerfile: Path, repository: Repository) -> str:
+    """Return a path of the site as a Dockerfile names it. One above the site's folder has the whole repository."""
+    return repository.locate(path) if ".." in dockerfile.parts else path
+
+
 def read_code(file: Path) -> str:
     """Return a file's text with empty lines in place of comments, and of the names of steps."""
     return "\n".join("" if _NO_COMMAND.match(line) else line for line in read_if_there(file).splitlines())
@@ -62,18 +67,23 @@ def list_own_files(repository: Repository) -> list[Path]:
     """Return the owner's Dockerfiles, followed by their pipelines. Outside the site's folder, they must name it."""
     files = {*Path().glob("*Dockerfile*"), *Path().glob("Containerfile")}
     files.update(file for file in Path().glob("*/*Dockerfile*") if not file.with_name("mkdocs.yml").exists())
-    for pattern in PIPELINES:
-        for file in repository.root.glob(pattern):
-            if not repository.slug or repository.folder in read_if_there(file):
-                files.add(file)
+    at_root = [file for pattern in PIPELINES for file in repository.root.glob(pattern)]
+    naming_site = [file for file in at_root if not repository.slug or repository.folder in read_if_there(file)]
+    files.update(naming_site)
+    if any(map(is_dockerfile, naming_site)):  # a pipeline builds that one without naming the folder
+        files.update(file for file in at_root if not is_dockerfile(file) and not _builds_site(file))
     own = (file for file in files if not (is_ours(file) or file.name.endswith(_ENDS_OF_TEXTS)))
     return sorted(own, key=lambda file: (not is_dockerfile(file), file))
 
 
 def list_own_builds(repository: Repository) -> list[Path]:
     """Return the owner's files that build the site, with kubefolio or without."""
-    commands = (_BUILD, _DEPLOY, OUR_BUILD)
-    return [file for file in list_own_files(repository) if any(each.search(read_code(file)) for each in commands)]
+    return list(filter(_builds_site, list_own_files(repository)))
+
+
+def _builds_site(file: Path) -> bool:
+    code = read_code(file)
+    return any(command.search(code) for command in (_BUILD, _DEPLOY, OUR_BUILD))
 
 
 def runs_kubefolio(file: Path) -> bool:
@@ -96,10 +106,11 @@ def list_line_changes(
         commands = [number for number, line in lines.items() if not _NO_COMMAND.match(line)]
         for number in commands if file in builds else ():
             changed[number] = _change_line(_complete_ours(lines, number, code, command), code, command, site_dir)
-        for number in commands if "kubefolio" in code.lower() else ():
+        has_one_snapshot = "--from" in command  # several clusters each name their own
+        for number in commands if has_one_snapshot and "kubefolio" in code.lower() else ():
             changed[number] = _SNAPSHOT.sub(name_snapshot(), changed[number])
         if is_dockerfile(file):
-            _prepare_instructions(changed, commands, needs_key=needs_key)
+            _prepare_instructions(changed, commands, locate_in_context(".", file, repository), needs_key=needs_key)
         elif needs_key:
             pass_to_commands(changed, commands, dockerfiles)
             pass_in_workflow(text, changed, dockerfiles)
@@ -108,7 +119,7 @@ def list_line_changes(
                 yield LineChange(file.as_posix(), number, line, changed[number])
 
 
-def _prepare_instructions(lines: Lines, commands: list[int], *, needs_key: bool) -> None:
+def _prepare_instructions(lines: Lines, commands: list[int], folder: str, *, needs_key: bool) -> None:
     """Give each build in a Dockerfile the key, and the first one the site's files."""
     builds = [number for number in commands if OUR_BUILD.search(lines[number])]
     for number in builds if needs_key else ():
@@ -117,8 +128,9 @@ def _prepare_instructions(lines: Lines, commands: list[int], *, needs_key: bool)
     earlier = "\n".join(lines[number] for number in commands if number <= start)
     copied = " ".join(re.findall(r"(?m)^COPY .*", earlier))
     names_each = all(name in copied for name in ("public.yml", "snapshot", "history", "vendor"))
-    if start and not (names_each or _COPIES_ALL.search(earlier)):
-        lines[start] = f"COPY . .\n{lines[start]}"
+    has_folder = re.search(rf" (\./)?{re.escape(folder)}/?\.? ", copied) if folder != "." else None
+    if start and not (names_each or has_folder or _COPIES_ALL.search(earlier)):
+        lines[start] = f"COPY {folder} .\n{lines[start]}"
 
 
 def _complete_ours(lines: Lines, number: int, code: str, command: str) -> str:

@@ -19,7 +19,7 @@ cd "$folder"
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 export KUBEFOLIO_EDITION=public
-if [ -f snapshot.age ]; then
+if [ -f snapshot.age ] && [ ! -f snapshot.json ]; then
   export KUBEFOLIO_FROM=snapshot.age
 else
   # Reading the cluster adds to the history, which a hook must not change.

@@ -14,6 +14,7 @@ from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
+from kubefolio.privacy.aliases import KEY
 from kubefolio.scaffold.record import name_snapshot, read_record
 from kubefolio.scaffold.repository import run
 from kubefolio.scaffold.vendor import list_wheels
@@ -35,13 +36,13 @@ def choose_snapshot(way: str, settings: Settings, *, encrypts: bool | None) -> s
 
 
 def save_encrypted() -> None:
-    """Read the cluster into an encrypted snapshot, if the site has a plain one. That lacks the names for the scan."""
+    """Read the cluster into an encrypted snapshot, in place of a plain one, or if no pipeline would ask for it."""
     options = read_options(CONFIG)
     if options.get("clusters"):
         raise SettingsError("The site has several clusters. Let each one's 'snapshot' end with .age instead")
     if Path(str(options.get("snapshot"))) == Path(PUBLIC_FILE):
         raise SettingsError(f"{CONFIG}: set 'snapshot' to {ENCRYPTED_FILE}. Then run this again, with --from CONTEXT")
-    if Path(PUBLIC_FILE).exists():
+    if Path(PUBLIC_FILE).exists() or not find_way():
         with override(edition="public"):
             save_snapshot(load_settings(CONFIG), Path(ENCRYPTED_FILE))
 
@@ -51,7 +52,12 @@ def remove_plain() -> list[Finding]:
     if not Path(PUBLIC_FILE).exists():
         return []
     Path(PUBLIC_FILE).unlink()
-    findings = [Finding("ok", f"Replaced {PUBLIC_FILE} by {ENCRYPTED_FILE}")]
+    findings = [
+        Finding(
+            "ok",
+            f"Replaced {PUBLIC_FILE} by {ENCRYPTED_FILE}\nEach build from it needs that name, and the secret {KEY}",
+        )
+    ]
     if run("git", "log", "-1", "--all", "--", PUBLIC_FILE):
         text = f"Earlier commits still have {PUBLIC_FILE}. Rewrite them before you make the repository public"
         findings.append(Finding("warning", text))

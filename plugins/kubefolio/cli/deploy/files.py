@@ -198,9 +198,14 @@ def check_tag() -> Iterator[Finding]:
 
 
 def _has_private_files() -> bool:
-    """Return whether the site's repository has a private file, or would get one from `git add`."""
+    """Return whether the site's repository has a private file, also in an unpushed commit, or would get one."""
     private = {path for path in list_private(CONFIG) if not is_hidden(path)}
     docs = str(find_published_folders(CONFIG)[0])
+    unpushed = run(
+        "git", "-C", docs, "log", "-z", "--format=", "--name-only", "--relative", "HEAD", "--not", "--remotes"
+    )
+    if private.intersection(unpushed.split("\0")):
+        return True
     ignored = run("git", "-C", docs, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory")
     folders = tuple(path for path in ignored.split("\0") if path.endswith("/"))
     return any(not path.startswith(folders) for path in private.difference(ignored.split("\0")))
@@ -211,7 +216,7 @@ def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Fin
     has_private_files = _has_private_files()
     may_be_public = may_be_public and not has_private_files
     caution = (
-        ".\nA push includes your private pages. For a public repository, let Git ignore them"
+        ".\nA push includes your private pages. For a public repository, keep them out of every commit"
         if has_private_files
         else ""
     )

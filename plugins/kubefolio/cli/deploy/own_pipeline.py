@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from textwrap import indent
 
@@ -20,7 +21,14 @@ from kubefolio.pipeline.recording.history import locate_private
 from kubefolio.privacy.aliases import KEY
 from kubefolio.privacy.decisions import FILE
 from kubefolio.scaffold.key_passing import SECRET_OPTION
-from kubefolio.scaffold.own_build import is_dockerfile, list_line_changes, list_own_builds, list_own_files, read_code
+from kubefolio.scaffold.own_build import (
+    is_dockerfile,
+    list_line_changes,
+    list_own_builds,
+    list_own_files,
+    locate_in_context,
+    read_code,
+)
 from kubefolio.scaffold.packages import find_requirements
 from kubefolio.scaffold.pipelines import list_snapshots, name_build, needs_key
 from kubefolio.scaffold.record import name_snapshot
@@ -43,7 +51,7 @@ def check_own_pipeline(settings: Settings) -> Iterator[Finding]:
     for file in list_own_files(repository):
         findings += _find_mistakes(file, builds_site=file in builds)
     for dockerfile in filter(is_dockerfile, builds):
-        findings += _check_dockerignore(dockerfile, settings)
+        findings += _check_dockerignore(dockerfile, settings, repository)
     if not builds:
         text = f"found no Dockerfile or pipeline that builds the site. Yours has to run\n+ {_name_command(settings)}"
         findings.append(Finding("warning", text, "Pipeline"))
@@ -92,23 +100,25 @@ def _doubt_key(builds: list[Path], repository: Repository) -> Iterator[Finding]:
         yield Finding("warning", f"check that the build gets the secret {KEY} as a variable", "Pipeline")
 
 
-def _check_dockerignore(dockerfile: Path, settings: Settings) -> Iterator[Finding]:
+def _check_dockerignore(dockerfile: Path, settings: Settings, repository: Repository) -> Iterator[Finding]:
     """Yield the lines with which `COPY . .` takes what the build needs, and nothing that's only for the owner."""
     file = Path(f"{dockerfile}.dockerignore")
     if not file.exists():
-        file = Path(".dockerignore")
+        context = repository.root if ".." in dockerfile.parts else Path()
+        file = context / ".dockerignore"
     # Docker's patterns are like Git's, but always begin at the top folder.
     patterns = [re.sub(r"^(!?)(\.?/)?", r"\1/", line.strip()) for line in read_code(file).splitlines() if line.strip()]
     ignored = GitIgnoreSpec.from_lines(patterns)
     needed = [FILE, find_requirements(), *(wheel.as_posix() for wheel in list_wheels())]
     for _, snapshot, history in list_snapshots(settings):
         needed += [snapshot, history]
-    lines = [f"!{path}" for path in needed if ignored.match_file(path)]
+    locate = partial(locate_in_context, dockerfile=dockerfile, repository=repository)
+    lines = [f"!{path}" for path in map(locate, needed) if ignored.match_file(path)]
     private_history = locate_private(Path(settings.history))
-    if not ignored.match_file(PRIVATE_FILE):
-        lines.append(PRIVATE_FILE)
-    if not ignored.match_file(private_history):
-        lines.append(private_history.parent.as_posix())
+    if not ignored.match_file(locate(PRIVATE_FILE)):
+        lines.append(locate(PRIVATE_FILE))
+    if not ignored.match_file(locate(private_history.as_posix())):
+        lines.append(locate(private_history.parent.as_posix()))
     if lines:
         text = "add these lines at the end\n" + indent("\n".join(lines), "+ ")
         is_broken = lines[0].startswith("!")  # the other files only exist on the owner's computer

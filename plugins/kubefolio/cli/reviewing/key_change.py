@@ -137,7 +137,10 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
     if has_key(settings.aliases):
         key = read_key(settings.aliases, ignore)
         if key == old_key or Aliases(key, {}).identify_key() == reviewed_with:
-            raise SettingsError(f"The site uses this computer's key. For a new one, move its file, and unset {KEY}")
+            raise SettingsError(
+                f"{FILE} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
+                "To replace a snapshot of an earlier key: kubefolio snapshot --accept-loss"
+            )
     if old_key and reviewed_with not in ("", Aliases(old_key, {}).identify_key()):
         raise SettingsError(f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file")
     key = read_key(settings.aliases, notices.append)
