@@ -91,6 +91,8 @@ def test_a_clone_without_the_private_repository_builds_the_same_site(tmp_path, e
     assert "private" not in (site.succeed("build") + clone.succeed("build")).replace("nothing private", "")
     assert read_built(site) == read_built(clone)
     monkeypatch.chdir(site.folder)
+    assert "--private" in check_pushed("", "").next, "the first commit has the runbook"
+    git(site.folder, "checkout --orphan rewritten", "commit -m only")
     assert "--public" in check_pushed("", "").next
     shutil.rmtree(site.folder / "docs/runbooks/.git")
     site.write(".gitignore", "")
