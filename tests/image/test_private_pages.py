@@ -26,7 +26,8 @@ def build_layers(shop, site, folder):
     dockerfile = site / "site.Dockerfile"  # a new line there keeps buildah from reusing the other twin's site
     dockerfile.write_text(dockerfile.read_text().replace("ARG SITE_URL", f"ENV TWIN={folder.name}\nARG SITE_URL"))
     options = ("--layers", "--file=site.Dockerfile", "--build-arg=SITE_URL=https://notes.example.net/")
-    log = shop.run("bud", *shop.build_options, *options, "--tag=localhost/twin", ".", folder=site).stdout
+    secret = f"--secret=id=alias-key,src={site.parent}/.local/share/kubefolio/alias-key"
+    log = shop.run("bud", *shop.build_options, *options, secret, "--tag=localhost/twin", ".", folder=site).stdout
     assert "found nothing private" in log, "the site came from buildah's cache"
     shop.buildah("push", "--disable-compression", "localhost/twin", f"dir:{folder}")
     layers = json.loads((folder / "manifest.json").read_text())["layers"]
