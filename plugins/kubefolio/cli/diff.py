@@ -178,9 +178,8 @@ def _read_both(settings: Settings, *names: str | None) -> list[Side]:
         raise SettingsError("Found no applications of Argo CD or Flux. Name your GitOps repository: --from FOLDER")
     shown = [side for side in read if isinstance(side, FactSet)]
     has_day = len(shown) < len(read)
-    is_demo = any(facts.example for facts in shown) or (
-        has_day and settings.is_example and not Path(settings.history).exists()
-    )
+    has_demos_day = has_day and settings.is_example and not Path(settings.history).exists()
+    is_demo = has_demos_day or any(facts.example for facts in shown)
     if is_demo or not (has_day or any(facts.edition == "public" for facts in shown)):
         return [_take_side(side, has_day=has_day) for side in read]
     if not shown and snapshot.is_file():  # it says which names are public, as it does for a build

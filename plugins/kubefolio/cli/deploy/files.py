@@ -213,13 +213,10 @@ def _has_private_files() -> bool:
 
 def check_pushed(remote: str, wanted: str, *, may_be_public: bool = True) -> Finding:
     """Return whether everything is pushed, to the repository that Argo CD reads."""
-    has_private_files = _has_private_files()
-    may_be_public = may_be_public and not has_private_files
-    caution = (
-        ".\nA push includes your private pages. For a public repository, keep them out of every commit"
-        if has_private_files
-        else ""
-    )
+    caution = ""
+    if _has_private_files():
+        may_be_public = False
+        caution = ".\nA push includes your private pages. For a public repository, keep them out of every commit"
     steps = [] if run("git", "rev-parse", "--git-dir") else ["git init"]
     if steps or run("git", "status", "--porcelain", "."):
         steps.append(COMMIT)
