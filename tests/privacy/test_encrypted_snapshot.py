@@ -252,3 +252,11 @@ def test_a_strict_check_in_ci_only_asks_for_the_names_that_a_review_does(site, m
     assert "to review" in site.refuse("check", "--strict", "--from", "snapshot.age")
     monkeypatch.delenv(VARIABLE)
     site.refuse("check", "--from", "snapshot.age", code=3)
+
+
+def test_encrypting_never_deletes_a_private_snapshot_with_the_public_name(site):
+    site.succeed("snapshot", "--private")
+    Path("private.json").rename("snapshot.json")
+    before = Path("snapshot.json").read_bytes()
+    assert site.run("init", "--encrypt").code
+    assert Path("snapshot.json").read_bytes() == before
