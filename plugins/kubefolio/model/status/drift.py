@@ -56,6 +56,7 @@ def compare_with_git(draft: Draft, facts: FactSet, main_image: str) -> Shown[Com
         return _compare_with_manifests(draft, manifests, main_image)
     if gitops is None:
         gap = find_gap(*pick(facts, APPLICATION_FIELDS), tolerate={"not-configured"})
+        gap = gap or find_gap(facts.declared_applications)  # Git may have manifests that were applied by hand
         return NotKnown(gap) if gap else NO_CONTROLLER
     evidence = (Reference(*identify(gitops)),)
     declared = _index_declared_versions(draft.declared)
