@@ -111,7 +111,9 @@ def test_unknown_names_in_pages_are_reported_with_file_and_line() -> None:
 @pytest.mark.slow
 def test_translated_claim_counts_once_unless_its_target_differs(folder: Path) -> None:
     (folder / "docs").mkdir()
-    Path("mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\n", encoding="utf-8")
+    plugins = f"[kubefolio: {SMALL}, kubefolio/languages: {{also: [es]}}]"
+    Path("mkdocs.yml").write_text(f"site_name: x\ntheme: {{name: material}}\nplugins: {plugins}\n", encoding="utf-8")
+    Path("mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\ntheme: {language: es}\n", encoding="utf-8")
     Path("docs/a.md").write_text(f"---\nclaims:\n  {HOLDS}---\n", encoding="utf-8")
     same, other = HOLDS.replace("three nodes", "tres nodos"), HOLDS.replace("expect: 3", "expect: 4")
     Path("docs/a.es.md").write_text(f"---\nclaims:\n  {same}---\n", encoding="utf-8")

@@ -161,7 +161,7 @@ def test_private_name_in_a_page_is_reported_with_its_line(folder: Path) -> None:
     shown = type_in("h\n", "\n", "\n")
     assert "docs/index.md:3: has a name that public.yml keeps private" in shown
     result = run("check")
-    assert (result.exit_code, "docs/index.md:3: has a name" in result.output) == (1, True)
+    assert (result.exit_code, "docs/index.md:3: name: a name" in result.output) == (1, True)
 
 
 @pytest.mark.slow

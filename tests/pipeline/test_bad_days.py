@@ -270,7 +270,7 @@ class _Unattended(_BadDays):
         assert not any(self.renamed in line.get("applications", ()) for line in self.read_history())
 
         is_recorded = bool(is_continued) or not (is_rebuilt or self.advice)
-        self.advice = "".join(re.findall(r'rebuilt_from:\s+\["\w+"\]', output))
+        self.advice = "".join(re.findall(r'rebuilt_from:\s+\["\w+"\](?!\. To see its)', output))
         assert (version in HISTORY.read_text(), not self.advice) == (is_recorded, is_recorded)
         assert read_record(Path("site")).problems == (1 if is_recorded else 2)
 

@@ -312,7 +312,9 @@ def test_the_scan_knows_the_private_names_of_the_last_data_even_if_no_page_shows
 
 
 @pytest.mark.parametrize("refused", ["/", "deployments"])
-def test_the_scan_has_the_names_from_all_of_the_sites_sources_until_a_loss_is_accepted(tmp_path, home, edge, refused):
+def test_the_scan_has_the_names_from_all_of_the_sites_sources_even_after_an_accepted_loss(
+    tmp_path, home, edge, refused
+):
     site = SmallSite(tmp_path)
     site.write("public.yml", "names: {hide: [zebra*]}\n")
 
@@ -323,13 +325,13 @@ def test_the_scan_has_the_names_from_all_of_the_sites_sources_until_a_loss_is_ac
         return {known.value for known in edition.known_values}
 
     assert "zebrabank" in list_known(home.sources)
-    assert "zebrabank" not in list_known(edge.sources)
+    assert "zebrabank" in list_known(edge.sources)
     home.refused = refused
     changed = {**home.sources, "gitops": {"url": "infra"}}
     for _ in range(2):
         assert "zebrabank" in list_known(changed)
     home.refused = "deployments"
-    assert "zebrabank" not in list_known(changed, accepts_loss=True)
+    assert "zebrabank" in list_known(changed, accepts_loss=True)
 
 
 @pytest.mark.parametrize("is_server_first", [True, False])
@@ -363,7 +365,7 @@ def test_gh_deploy_keeps_the_site_that_is_online_unless_a_snapshot_stands_in(tmp
     def deploy(code):
         deployed = run_mkdocs(site, "gh-deploy")
         assert deployed.returncode == code, deployed.stderr
-        assert ("would replace your site" in deployed.stderr) == bool(code)
+        assert ("KUBEFOLIO_ACCEPT_LOSS=1" in deployed.stderr) == bool(code)
         command = ["git", "show", "gh-pages:applications/index.html"]
         return subprocess.check_output(command, cwd=tmp_path / "remote", encoding="utf-8")
 

@@ -3,6 +3,7 @@
 import re
 import subprocess
 from datetime import UTC, datetime
+from urllib.parse import urlsplit
 
 import pytest
 import yaml
@@ -119,6 +120,7 @@ def test_the_name_of_a_volume_leads_to_its_application_backup_and_runbook(tmp_pa
         (site / "docs/runbooks/restore.md").write_text(RUNBOOK, "utf-8")
         run(site, "build")
         built = datetime.now(UTC)
+        address = server.url
 
     published = b"".join(file.read_bytes() for file in (site / "site").rglob("*") if file.is_file())
     assert [text for text in (VOLUME, BACKUP, PLACE, "Restore the accounts") if text.encode() in published] == []
@@ -150,3 +152,14 @@ def test_the_name_of_a_volume_leads_to_its_application_backup_and_runbook(tmp_pa
     warnings = re.findall(r"^ *(?:!|✗|WARNING|ERROR) .*", terminal, re.MULTILINE)
     assert len(warnings) == 1, terminal
     assert "kubernetes: reading failed, so the preview shows data from" in warnings[0]
+
+    with running_apiserver(tmp_path / "reinstalled", audit=False, port=urlsplit(address).port) as server:
+        assert server.url == address
+        monkeypatch.setenv("KUBECONFIG", str(server.kubeconfig))
+        for _ in range(2):
+            with serve(site, "kubefolio", "serve") as preview:
+                preview.wait_for("Restore the accounts", "runbooks/restore/")
+                (file,) = re.findall(r"To see its private site: .* serve --from (\S+)", preview.log.read_text())
+        with serve(site, "kubefolio", "serve", "--from", file) as preview, browser.page() as page:
+            page.goto(f"{preview.url}runbooks/restore/")
+            expect(page.locator("tr", has_text=VOLUME)).to_contain_text(BACKUP)

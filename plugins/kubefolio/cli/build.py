@@ -32,7 +32,7 @@ from kubefolio.pipeline.publish.record import read_record, write_record
 from kubefolio.pipeline.publish.styles import allow_sources, allow_styles
 from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.pipeline.reading.losses import refuse_worse_site
-from kubefolio.pipeline.rules import judge_empty, list_blockers
+from kubefolio.pipeline.rules import judge_empty, list_blockers, qualify_scan
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.rendering.look import has_our_look
@@ -221,4 +221,6 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
     built = f"Built {count(pages, 'page')} in {into or _locate(name)}"
     if settings.edition == "private":
         return Finding("warning", f"{built}, with private data. Don't publish them.")
+    if caveat := qualify_scan(content.edition, content.log.reported):
+        return Finding("ok", f"{built}. {caveat}")
     return Finding("ok", f"{built}, and found nothing private in them")

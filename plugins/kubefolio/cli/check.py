@@ -15,33 +15,30 @@ from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.cli.advice.obstacles import Obstacles
 from kubefolio.cli.options import CONFIG, need_site, site_options
+from kubefolio.cli.rehearsal import rehearse_build
+from kubefolio.cli.reviewing.named_lines import find_unapproved_names
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
-from kubefolio.cli.terminal.output import Finding, Level, count, show, working
-from kubefolio.config.load import load_settings
+from kubefolio.cli.terminal.output import Finding, Level, count, exit_code, show, working
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.core.front_matter import find_front_mistakes
 from kubefolio.core.owner_file import suggest
 from kubefolio.core.page_text import BEFORE_TARGET, blank_code
-from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.facts.problems import failed_sources, list_problems
+from kubefolio.facts.problems import failed_sources, name_cluster
 from kubefolio.measures.applications import NOT_LISTED, explain_unknown
-from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.edition import list_site_problems
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
-from kubefolio.pipeline.own_pages.mentions import find_mentions
-from kubefolio.pipeline.own_pages.own_texts import read_own_words
 from kubefolio.pipeline.own_pages.written import read_pages
-from kubefolio.pipeline.rules import WITHOUT_CLUSTER
-from kubefolio.privacy.decisions import FILE
+from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
+from kubefolio.pipeline.rules import WITHOUT_CLUSTER, qualify_scan
 from kubefolio.privacy.decoding import list_pages
-from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.gate import SHOWN
-from kubefolio.privacy.known import ORDER, UNAPPROVED, KnownIndex, KnownValue
+from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.names import Names
 from kubefolio.privacy.review import drop_derived, list_groups
 from kubefolio.rendering.components.verdict import MY_WORD
@@ -68,12 +65,21 @@ WORDS = {
 @click.option("--strict", is_flag=True, help="Fail if some names still need `kubefolio review`.")
 @click.option("--suggest", is_flag=True, help="Suggest claims for your pages, and save those you accept.")
 @click.option("--private", is_flag=True, help="Print the weak points behind missed claims, also in CI.")
+@click.option("--skip-site", is_flag=True, hidden=True)  # for our Git hook: a commit has nothing of the last build
 @click.argument("folder", required=False, type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.pass_context
 def check_command(
-    ctx: click.Context, folder: Path | None, *, strict: bool, suggest: bool, private: bool = False
+    ctx: click.Context,
+    folder: Path | None,
+    *,
+    strict: bool,
+    suggest: bool,
+    private: bool = False,
+    skip_site: bool = False,
 ) -> None:
-    """Check your claims, and scan FOLDER for private data: by default, the site from `kubefolio build`.
+    """Check your claims and pages, and scan FOLDER for private data: by default, the site from `kubefolio build`.
+
+    It builds your pages in a temporary folder, so it fails wherever your text would stop `kubefolio build`.
 
     Exits with 0 if all is well, 1 if something needs fixing, 2 if a file has a mistake, and 3 if something couldn't be
     checked, because a source didn't answer or the alias key is missing.
@@ -85,36 +91,44 @@ def check_command(
         ctx.exit(show(ask_about_proposals() if asks and count_proposals() else list_proposals()))
     site = OwnSite()
     is_for_owner = sys.stdout.isatty() and not os.environ.get("CI") and not ctx.meta.get("form")
-    unread = {
-        line
-        for cluster in site.edition.clusters
-        if failed_sources(cluster.facts)
-        for line in list_problems(cluster.facts)
-    }
     built = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
     names = site.edition.names
     shown = [cluster.facts for cluster in site.edition.clusters]
     reviewed = check_names(names, strict=strict, shown=shown) if names and not site.edition.facts.example else ()
-    ctx.exit(
-        show(
-            [
-                *(
-                    replace(problem, level="unverified") if problem.text in unread else problem
-                    for problem in site.problems
-                ),
-                *_suggest_snapshot(site.edition),
-                *_find_broken_pages(),
-                *check_own_claims(site, is_private=private or is_for_owner),
-                *reviewed,
-                *find_private_names(site.edition.known_values, names),
-                *_find_unapproved_names(site.edition),
-                *_scan(site, built),
-            ]
-        )
-    )
+    findings = [
+        *_describe_sources(site),
+        *_find_broken_pages(),
+        *check_own_claims(site, is_private=private or is_for_owner),
+        *reviewed,
+        *find_unapproved_names(site.edition),
+    ]
+    in_text = rehearse_build(site)
+    in_site = [] if skip_site else list(_scan(site, built))
+    if exit_code(in_text):  # the old site's good result says nothing about the next one
+        in_site = [each for each in in_site if each.level not in ("ok", "skipped")]
+    findings += in_site
+    findings += [each for each in in_text if not _is_listed(each, findings)]
+    ctx.exit(show(findings))
 
 
-def _suggest_snapshot(edition: Edition) -> Iterator[Finding]:
+def _is_listed(finding: Finding, listed: Iterable[Finding]) -> bool:
+    """Return whether there's an error for the same line already. The build names some mistakes without their line."""
+    errors = [each for each in listed if each.level == "error" and each.line]
+    if finding.line:
+        return any((each.file, each.line) == (finding.file, finding.line) for each in errors)
+    return any(finding.text == f"{each.file}: {each.text}" for each in errors)
+
+
+def _describe_sources(site: OwnSite) -> Iterator[Finding]:
+    """Yield the warnings of reading. A source that gave nothing leaves the site unverified."""
+    edition = site.edition
+    down = tuple(cluster for cluster in edition.clusters if failed_sources(cluster.facts))
+    unread = list_site_problems(replace(edition, clusters=down))
+    for problem in site.problems:
+        yield replace(problem, level="unverified") if problem.text in unread else problem
+    for cluster in edition.clusters:
+        if is_locked_out(cluster.facts):
+            yield Finding("unverified", name_cluster(cluster.name, NOTHING_LISTED) if cluster.name else NOTHING_LISTED)
     if any("kubernetes" in failed_sources(cluster.facts) for cluster in edition.clusters):
         yield Finding("skipped", WITHOUT_CLUSTER)
 
@@ -194,39 +208,6 @@ def _describe(verdict: Verdict, level: Level, why: str) -> Finding:
 # --- names
 
 
-def find_private_names(known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:
-    """Yield each line of the owner's pages with a name that `public.yml` keeps private. `names` knows the accepted."""
-    private = [value for value in known if value.kind == "name"]
-    problem = f"has a name that {FILE} keeps private"
-    if not (names and private):
-        yield from _find_in_pages(private, "error", problem)
-        return
-    accepted = load_settings(CONFIG).decisions.text
-    step = "Change the sentence, or if it's only a word there, accept it in a terminal: kubefolio review"
-    mentions = find_mentions(CONFIG, private, names)
-    in_paths = [] if is_owners_terminal() else [mention.name for mention in mentions if not mention.place.line]
-    for name, place, _, entry in mentions:
-        if place.file.endswith(".md") and place.line and entry not in accepted:
-            word = f', "{name}"' if is_owners_terminal() else ""
-            yield Finding(
-                "error", f"{problem}{word}.\n{step}", "Names", conceal_in_path(place.file, in_paths), place.line
-            )
-
-
-def _find_unapproved_names(edition: Edition) -> Iterator[Finding]:
-    names = (value for value in edition.list_searched(()) if value.origin == UNAPPROVED)
-    return _find_in_pages(names, "warning", "has a name that generated pages keep private")
-
-
-def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> Iterator[Finding]:
-    index = KnownIndex(names)
-    step = "Change the sentence, or publish the name: kubefolio review --all"
-    for page, _, text in read_own_words(CONFIG):  # without what only addresses us, such as `app:` links
-        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
-            if any(index.find(words.encode())):
-                yield Finding(level, f"{problem}.\n{step}", "Names", page, line)
-
-
 def check_names(names: Names, *, strict: bool = False, shown: Collection[FactSet] = ()) -> Iterator[Finding]:
     """Yield undecided names; the owner's own as aliases, since CI logs may be public."""
     groups = [drop_derived(group, names, shown) for group in list_groups(names)]
@@ -259,7 +240,9 @@ def _scan(site: OwnSite, folder: Path) -> Iterator[Finding]:
     with working(f"Scanning {folder}"):
         report = site.scan(folder, pages if is_ours and is_read else ())
     if not report.total:
-        yield Finding("ok", f"{count(len(list_pages(folder)), 'page')}, nothing private found", "Site")
+        scanned = count(len(list_pages(folder)), "page")
+        caveat = qualify_scan(site.edition)
+        yield Finding("ok", f"{scanned}. {caveat}" if caveat else f"{scanned}, nothing private found", "Site")
     for finding in report.findings[:SHOWN]:
         form = "" if finding.form == "plain" else f", {finding.form}"
         text = f"{finding.what} ({finding.kind}{form}){finding.elsewhere}"

@@ -250,6 +250,15 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "cli.check": {
+        "cli.reviewing.named_lines": "find_private_names",
+    },
+    "pipeline.reading.last_data": {
+        "compat.last_data": "complete_from_last_data recall_other_data",
+    },
+    "pipeline.reading.losses": {
+        "compat.last_data": "refuse_empty_deploy",
+    },
     "rendering.pages.application.whereabouts": {
         "model.data.storage": "name_class",
     },

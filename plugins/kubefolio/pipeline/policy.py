@@ -35,6 +35,8 @@ class Policy:
     """Visitors have no site until this build ends, so it leaves past commits to the next one."""
     site_dir: str = ""
     """The folder that the command writes the site to, if it names one."""
+    is_gh_deploy: bool = False
+    """MkDocs pushes the site as soon as it's built."""
 
     @property
     def shows_last_data(self) -> bool:

@@ -66,6 +66,7 @@ def running_apiserver(
     for_controllers: bool = False,
     egress: str = "",
     options: Collection[str] = (),
+    port: int = 0,
 ) -> Iterator[ApiServer]:
     """Run etcd and kube-apiserver with their data, keys and logs in `directory`, which must be empty or absent.
 
@@ -76,6 +77,7 @@ def running_apiserver(
         for_controllers: Set it up for `running_control_plane`.
         egress: The Unix socket of a tunnel that takes all its connections to pods, as Konnectivity would.
         options: Further options of kube-apiserver.
+        port: Where it listens; by default, on a free port.
 
     Raises:
         ServerNotFound: A program is not on this machine.
@@ -83,7 +85,8 @@ def running_apiserver(
     """
     programs = _find_programs(for_controllers=for_controllers)
     directory.mkdir(parents=True, exist_ok=True)
-    etcd_port, peer_port, port = free_ports(3)
+    etcd_port, peer_port, free_port = free_ports(3)
+    port = port or free_port
     etcd_url = f"http://{LOOPBACK}:{etcd_port}"
     url = f"https://{LOOPBACK}:{port}"
     ca_file = directory / "certs" / "apiserver.crt"

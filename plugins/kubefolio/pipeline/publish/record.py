@@ -6,7 +6,7 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.core.files import write_whole
+from kubefolio.core.files import read_if_there, write_whole
 
 RECORD = ".kubefolio-build.json"
 
@@ -32,9 +32,14 @@ class BuildRecord(msgspec.Struct, frozen=True):
 
 def read_record(folder: Path) -> BuildRecord:
     """Return the record in a folder; an empty one if there's none."""
+    return parse_record(read_if_there(folder / RECORD) or b"")
+
+
+def parse_record(data: bytes) -> BuildRecord:
+    """Return the record in a file's bytes; an empty one if they have none."""
     try:
-        return msgspec.json.decode((folder / RECORD).read_bytes(), type=BuildRecord)
-    except (OSError, msgspec.MsgspecError):
+        return msgspec.json.decode(data, type=BuildRecord)
+    except msgspec.MsgspecError:
         return BuildRecord()
 
 

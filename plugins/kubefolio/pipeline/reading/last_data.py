@@ -2,12 +2,14 @@
 
 They're kept with their private values, because the gate must still know what to look for if the cluster is down.
 So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
+A site has one folder, with a file `NAME.SOURCES-ID.json` for each cluster that has answered from the same sources.
 """
 
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator, Sequence
+import shlex
+from collections.abc import Iterable
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -19,26 +21,33 @@ from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.core.errors import SnapshotError
-from kubefolio.core.files import cache_folder, write_whole
+from kubefolio.core.files import cache_folder, read_if_there, write_whole
 from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import Missing, Reading
-from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
-from kubefolio.facts.snapshot import read_snapshot, write_snapshot
+from kubefolio.facts.snapshot import Outline, decode_snapshot, read_snapshot, write_snapshot
 from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.policy import DEFAULT, Policy
 from kubefolio.pipeline.reading.fallback import stand_in
-from kubefolio.pipeline.reading.losses import find_restriction, is_other_cluster, is_unreadable, lists_nothing
+from kubefolio.pipeline.reading.losses import (
+    find_restriction,
+    find_shortfall,
+    is_other_cluster,
+    list_lacking,
+    lists_nothing,
+)
 from kubefolio.pipeline.reading.track_record import wants_track_record
+from kubefolio.pipeline.recording.history import advise_rebuilt
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
-_MAX_OTHER_FILES = 8
-"""Dumps with a date in their names would add a file each day."""
+_MAX_FILES = 8
+"""For each of a site's clusters. Dumps with a date in their names would add a file each day."""
 
 
 def find_last_data(target: Path) -> Path:
@@ -47,7 +56,7 @@ def find_last_data(target: Path) -> Path:
 
 
 def find_preview_data(config_file: Path, sources: SourcesSettings) -> Path:
-    """Return the folder for a site's last data. Another context or repository has a folder of its own."""
+    """Return the folder in which 1.7.0 kept the data of these sources. Its name still stands for them."""
     cluster = sources.kubernetes and _identify_cluster(sources.kubernetes)
     git = sources.gitops
     repository = git and (_identify_repository(git.url), git.ref, git.path, git.environment)
@@ -71,70 +80,167 @@ def _identify_repository(source: str) -> str:
     return source if is_git_url(source) else os.path.realpath(source)
 
 
+def list_last_data(config_file: Path, policy: Policy = DEFAULT) -> list[Path]:
+    """Return all files with a site's last data, the newest first."""
+    folders = filter(None, (_find_folder(config_file), policy.last_data))
+    files = {file.name: file for folder in folders for file in folder.glob("*.*-*.json")}
+    times = {}
+    for file in files.values():
+        with suppress(OSError):  # another build has just removed it
+            times[file] = file.stat().st_mtime_ns
+    return sorted(times, key=times.__getitem__, reverse=True)
+
+
+def _find_folder(config_file: Path) -> Path:
+    """Return a site's folder, whatever its configuration is called."""
+    return find_last_data(config_file.resolve().with_name("mkdocs.yml"))
+
+
+class LastData:
+    """The files of one of a site's clusters. A reading only replaces the file with its own cluster ID."""
+
+    def __init__(self, settings: Settings, config_file: Path, policy: Policy = DEFAULT) -> None:
+        """Take the cluster's settings, and move the files of earlier releases to their place."""
+        self._settings = settings
+        self._config_file = config_file
+        self._policy = policy
+        self._name = next(iter(settings.cluster_names), "cluster")
+        self._folder = policy.last_data or _find_folder(config_file)
+        former_folder = policy.last_data or find_preview_data(config_file, settings.sources)
+        self._sources = former_folder.name
+        # `try` has no site, and CI may upload its cache.
+        self._is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
+        self.is_kept = self._is_owners_site or policy.shows_last_data
+        with suppress(OSError):  # the next reading tries again
+            self._move_old_files(former_folder / f"{self._name}.json")
+
+    def _move_old_files(self, own: Path) -> None:
+        """Take over the files of 1.6.0 and 1.7.0. `own` is that of today's sources, and an index listed the others."""
+        index = find_last_data(locate_config(self._config_file).resolve()) / f"{self._name}.paths"
+        listed = [Path(os.fsdecode(line)) for line in (read_if_there(index) or b"").splitlines()]
+        sources = {file: file.parent.name for file in (own, *listed)}
+        if self._policy.shows_last_data:
+            sources |= dict.fromkeys(_list_earlier_files(own, self._config_file, self._policy), self._sources)
+        for file, label in sources.items():
+            if facts := _read_outline(file):
+                target = self.locate(cluster_of(facts), label)
+                make_private_folder(self._folder)
+                if not target.exists() or target.stat().st_mtime <= file.stat().st_mtime:
+                    file.replace(target)
+                file.unlink(missing_ok=True)
+        index.unlink(missing_ok=True)
+
+    def locate(self, cluster_id: str, sources: str = "") -> Path:
+        """Return the file of a cluster. The ID is empty while its namespaces can't be listed."""
+        return self._folder / f"{self._name}.{sources or self._sources}-{cluster_id}.json"
+
+    def _list_files(self, sources: str = "*") -> list[Path]:
+        pattern = self.locate("*", sources).name
+        return [file for file in list_last_data(self._config_file, self._policy) if file.match(pattern)]
+
+    def keep(self, live: FactSet, warn: Warn = ignore) -> FactSet:
+        """Add live facts to the last data, and return them with that data for what can't be read now."""
+        policy = self._policy
+        if not self.is_kept:
+            return live
+        file = self.locate(cluster_of(live))
+        if not policy.shows_last_data and wants_track_record(self._settings, self._config_file):
+            live = _carry_track_record(live, file)
+        # A preview has no --accept-loss, so it follows a role that was narrowed.
+        accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
+        facts = complete_from(live, self._list_files(self._sources), warn, accepts_loss=accepts_loss)
+        try:
+            self._write(facts, file)
+        except (SnapshotError, OSError):
+            warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
+        if self._is_owners_site and policy.last_data:  # the site's other builds scan for a server's names too
+            with suppress(OSError):
+                folder = make_private_folder(_find_folder(self._config_file))
+                (folder / file.name).symlink_to(file)
+        return facts
+
+    def _write(self, facts: FactSet, file: Path) -> None:
+        make_private_folder(self._folder)
+        of_outage = self.locate("")
+        for replaced in {file, of_outage}:
+            self._copy_if_needed(replaced, facts)
+        write_snapshot(facts, file)
+        if file != of_outage:
+            of_outage.unlink(missing_ok=True)
+        by_worth = dict.fromkeys((file, *self._list_unconfirmed(_read_id(file)), *self._list_files()))
+        for surplus in list(by_worth)[_MAX_FILES:]:
+            surplus.unlink(missing_ok=True)
+
+    def _copy_if_needed(self, replaced: Path, facts: FactSet) -> None:
+        """Keep a copy of a file that has more than these facts. No page shows it, but the scan has its names."""
+        last = _read_outline(replaced)
+        if last and (lacking := list_lacking(facts, last)):
+            label = sha256(ascii(lacking).encode()).hexdigest()[:16]
+            write_whole(self.locate(_read_id(replaced), label), replaced.read_bytes())
+
+    def _list_unconfirmed(self, own_id: str) -> list[Path]:
+        """Return the newest file of each other cluster that `rebuilt_from` doesn't name, the largest first."""
+        newest = {_read_id(file): file for file in reversed(self._list_files())}
+        settled = ("", own_id, *self._settings.rebuilt_from)
+        files = [file for cluster_id, file in newest.items() if cluster_id not in settled]
+        # A reinstallation can take many attempts, and each leaves the small file of an empty cluster.
+        return sorted(files, key=os.path.getsize, reverse=True)
+
+    def describe_predecessor(self, facts: FactSet) -> str:
+        """Return how to see the cluster that this one has replaced, unless the owner has confirmed the rebuild."""
+        cluster_id = cluster_of(facts)
+        if not cluster_id:
+            return ""
+        for file in self._list_unconfirmed(cluster_id):
+            last = _read_outline(file)
+            if not last or not _has_own_workloads(last):
+                continue
+            former_id = _read_id(file)
+            # New certificates count as other sources, but so does a second cluster that runs beside this one.
+            if self.locate(former_id).exists() or _was_read_before(last, facts):
+                return (
+                    f"the last data is from another cluster. {advise_rebuilt(former_id)}. "
+                    f"To see its private site: kubefolio serve --from {shlex.quote(str(file))}"
+                )
+        return ""
+
+
 def keep_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
 ) -> FactSet:
     """Add a cluster's live facts to its last data, and return them with that data for what can't be read now."""
-    file = _find_file(settings, config_file, policy)
-    # A preview has no --accept-loss, so it follows a role that was narrowed.
-    accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
-    # `try` has no site, and CI may upload its cache.
-    is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
-    if is_owners_site and not lists_nothing(live):
-        _add_to_index(file, _find_index(settings, config_file), drops_others=policy.accepts_loss)
-    if policy.shows_last_data:
-        earlier = _list_earlier_files(file, config_file, policy)
-        return complete_from_last_data(live, file, warn, accepts_loss=accepts_loss, earlier=earlier)
-    if is_owners_site:
-        kept = _carry_track_record(live, file) if wants_track_record(settings, config_file) else live
-        return complete_from_last_data(kept, file, ignore, accepts_loss=accepts_loss)
-    return live
+    return LastData(settings, config_file, policy).keep(live, warn)
 
 
-def recall_other_data(facts: FactSet, settings: Settings, config_file: Path, policy: Policy) -> Iterator[FactSet]:
-    """Yield the facts completed from each of the site's other files, such as that of another kubeconfig.
-
-    That may be another cluster's data, so it's only for the gate.
-    """
-    if not any(_find_shortfall(reading) for _, reading in readings(facts)):
-        return
-    own_file = _find_file(settings, config_file, policy)
-    for file in _read_index(_find_index(settings, config_file)):
-        if file == own_file:
-            continue
-        with suppress(SnapshotError):
-            completed = _complete(facts, read_snapshot(file), accepts_loss=False)
-            if completed != facts:
-                yield completed
+def make_private_folder(folder: Path) -> Path:
+    """Create a folder for the owner alone, and return it."""
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    ignore_folder(folder)  # the cache may be inside a repository
+    return folder
 
 
-def _name_cluster(settings: Settings) -> str:
-    return next(iter(settings.cluster_names), "cluster")
-
-
-def _find_file(settings: Settings, config_file: Path, policy: Policy) -> Path:
-    folder = policy.last_data or find_preview_data(config_file, settings.sources)
-    return folder / f"{_name_cluster(settings)}.json"
-
-
-def _find_index(settings: Settings, config_file: Path) -> Path:
-    """Return the file that lists the paths of a site's last data, newest first."""
-    return find_last_data(locate_config(config_file).resolve()) / f"{_name_cluster(settings)}.paths"
-
-
-def _read_index(index: Path) -> list[Path]:
+def _read_outline(file: Path) -> FactSet | None:
+    """Return enough of a file to see what it has; None if it's missing or damaged."""
     try:
-        return [Path(os.fsdecode(line)) for line in index.read_bytes().splitlines()]
-    except OSError:
-        return []
+        return decode_snapshot(file.read_bytes(), str(file), Outline)
+    except (SnapshotError, OSError):
+        return None
 
 
-def _add_to_index(file: Path, index: Path, *, drops_others: bool) -> None:
-    others = [] if drops_others else [other for other in _read_index(index) if other != file]
-    with suppress(OSError):  # then the data can't be kept either
-        index.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        ignore_folder(index.parent)
-        write_whole(index, b"\n".join(map(bytes, [file, *others[:_MAX_OTHER_FILES]])))
+def _read_id(file: Path) -> str:
+    return file.stem.rpartition("-")[2]
+
+
+def _has_own_workloads(facts: FactSet) -> bool:
+    """Return whether a cluster got further than its installation, so that there may be something to restore."""
+    return any(each.namespace != "kube-system" for each in (*seen(facts.deployments), *seen(facts.pods)))
+
+
+def _was_read_before(last: FactSet, successor: FactSet) -> bool:
+    """Return whether a cluster last answered before another one was installed."""
+    read_at = last.namespaces.origin.observed_at
+    installed_at = next(namespace.created_at for namespace in seen(successor.namespaces) if namespace.cluster)
+    return bool(read_at and installed_at and read_at <= installed_at)
 
 
 def _carry_track_record(live: FactSet, file: Path) -> FactSet:
@@ -161,45 +267,31 @@ def _list_earlier_files(file: Path, config_file: Path, policy: Policy) -> list[P
     return [folder / name for folder in folders for name in names if folder / name != file]
 
 
-def complete_from_last_data(
-    live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool, earlier: Sequence[Path] = ()
-) -> FactSet:
-    """Return the live facts with the files' for what can't be read now. Keep the result in `file` alone."""
-    facts = live
-    for kept in sorted(filter(os.path.exists, {file, *earlier}), key=os.path.getmtime, reverse=True):
+def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_loss: bool) -> FactSet:
+    """Return the live facts, with those of the first file of the same cluster for what can't be read now."""
+    if not any(find_shortfall(reading) for _, reading in readings(live)):
+        return live
+    for file in files:
         try:
-            if any(_find_shortfall(reading) for _, reading in readings(facts)):
-                facts = _complete(facts, read_snapshot(kept), accepts_loss=accepts_loss)
+            last = read_snapshot(file)
         except SnapshotError:
-            warn(f"{kept}: the last data can't be read, and are replaced")
-    try:
-        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        ignore_folder(file.parent)  # the cache may be inside a repository
-        write_snapshot(facts, file)
-        for replaced in earlier:
-            replaced.unlink(missing_ok=True)
-    except (SnapshotError, OSError):
-        warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
-    return facts
+            warn(f"{file}: the last data can't be read, and are replaced")
+            continue
+        if not is_other_cluster(last, live):
+            return _complete(live, last, accepts_loss=accepts_loss)
+    return live
 
 
 def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
     """Replace whole readings only: the answer to a single query has no date of its own to show."""
-    if is_other_cluster(last, live):
-        return live
     replacements = {}
     for name, reading in readings(live):
         recorded = getattr(last, name)
-        shortfall = _find_shortfall(reading)
+        shortfall = find_shortfall(reading)
         is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
         if shortfall and (is_lost or is_failure(shortfall)):
             replacements[name] = stand_in(recorded, shortfall) or reading
     return replace(live, **replacements)
-
-
-def _find_shortfall(reading: Reading[Any]) -> Missing | None:
-    """Return why a kind couldn't be read, or only in some namespaces."""
-    return reading.value if is_unreadable(reading.value) else find_restriction(reading)
 
 
 def _extent(reading: Reading[Any]) -> int:

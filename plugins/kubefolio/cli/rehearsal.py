@@ -1,0 +1,84 @@
+"""For `kubefolio check`: build the site in a temporary folder, to learn what in the owner's text would stop it."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator
+from contextlib import redirect_stdout
+from dataclasses import replace
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from kubefolio.cli.engine import load_engine
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, parse_error, working
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.core.errors import KubefolioError
+from kubefolio.core.files import write_whole
+from kubefolio.facts.problems import failed_sources
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.own_pages.own_texts import read_own_words
+from kubefolio.pipeline.policy import STRICT, Policy
+from kubefolio.pipeline.rules import Problem, Severity
+
+
+class _Rehearsal(Content):
+    """A build with the facts that `check` has read. It goes on after a problem, so that all of them are listed."""
+
+    def __init__(self, site: OwnSite) -> None:
+        super().__init__(Policy(is_trial=True))
+        self._checked = site
+
+    def read(self) -> None:
+        self.edition = self._checked.edition
+        self._read_at = self._checked.site.now
+
+    def check_data(self) -> None:
+        """Leave the sources to `check`, which has its own exit code for them."""
+
+    def report(self, problems: Iterable[Problem]) -> None:
+        self.log.reported = tuple(dict.fromkeys((*self.log.reported, *problems)))
+
+
+def rehearse_build(site: OwnSite) -> list[Finding]:
+    """Return what would stop a strict build, apart from its sources."""
+    if not site.left_out.docs.is_dir():
+        return []
+    rehearsal = _Rehearsal(site)
+    errors = []
+    try:
+        # What a hook prints mustn't end up in our JSON.
+        with TemporaryDirectory() as folder, working("Reading your pages"), redirect_stdout(sys.stderr):
+            load_engine(site.settings.engine).build_site(CONFIG, Path(folder), rehearsal)
+    except KubefolioError as error:
+        errors = str(error).splitlines()
+    if not rehearsal.results:
+        return list(_scan_markdown(site, "\n".join(errors)))
+    rehearsal.report(Problem(Severity.ERROR, line) for line in errors)
+
+    is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)
+    findings = []
+    for problem in rehearsal.log.reported:
+        finding = replace(parse_error(problem.text), area="Pages")
+        if problem.severity is Severity.LEAK:
+            findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
+        elif problem.text.startswith("[git-"):  # Git's plugins warn of a page until it's committed, so also in a hook
+            findings.append(replace(finding, level="warning"))
+        elif problem.stops(STRICT):  # during an outage, correct links lead nowhere
+            findings.append(finding if is_read else replace(finding, level="unverified"))
+    return findings
+
+
+def _scan_markdown(site: OwnSite, reason: str) -> Iterator[Finding]:
+    """Scan the pages as they're written. pre-commit's environment, for one, lacks the site's other plugins."""
+    if site.site.is_private:
+        return
+    if PLUGIN in list_plugins(read_config(CONFIG)):
+        yield Finding("warning", f"can't be built here, so only their Markdown is scanned\n{reason}", "Pages")
+    pages = {file: text for file, _, text in read_own_words(CONFIG) if file.endswith(".md") and ".." not in file}
+    with TemporaryDirectory() as folder:
+        for file, text in pages.items():
+            write_whole(Path(folder, file), text.encode())
+        for finding in site.scan(Path(folder), ()).findings if pages else ():
+            yield replace(parse_error(str(finding)), area="Pages")

@@ -1,0 +1,51 @@
+"""The lines of the owner's pages that disagree with their choices in `public.yml`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding, Level
+from kubefolio.config.load import load_settings
+from kubefolio.core.terminal import is_owners_terminal
+from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.own_pages.mentions import find_mentions
+from kubefolio.pipeline.own_pages.own_texts import read_own_words
+from kubefolio.privacy.decisions import FILE
+from kubefolio.privacy.findings import conceal_in_path
+from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
+from kubefolio.privacy.names import Names
+
+
+def find_private_names(known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:
+    """Yield each line of the owner's pages with a name that `public.yml` keeps private. `names` knows the accepted."""
+    private = [value for value in known if value.kind == "name"]
+    problem = f"has a name that {FILE} keeps private"
+    if not (names and private):
+        yield from _find_in_pages(private, "error", problem)
+        return
+    accepted = load_settings(CONFIG).decisions.text
+    step = "Change the sentence, or if it's only a word there, accept it in a terminal: kubefolio review"
+    mentions = find_mentions(CONFIG, private, names)
+    in_paths = [] if is_owners_terminal() else [mention.name for mention in mentions if not mention.place.line]
+    for name, place, _, entry in mentions:
+        if place.file.endswith(".md") and place.line and entry not in accepted:
+            word = f', "{name}"' if is_owners_terminal() else ""
+            yield Finding(
+                "error", f"{problem}{word}.\n{step}", "Names", conceal_in_path(place.file, in_paths), place.line
+            )
+
+
+def find_unapproved_names(edition: Edition) -> Iterator[Finding]:
+    """Yield a warning for each line with a name that isn't published. The scan allows those in the owner's pages."""
+    names = (value for value in edition.list_searched(()) if value.origin == UNAPPROVED)
+    return _find_in_pages(names, "warning", "has a name that generated pages keep private")
+
+
+def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> Iterator[Finding]:
+    index = KnownIndex(names)
+    step = "Change the sentence, or publish the name: kubefolio review --all"
+    for page, _, text in read_own_words(CONFIG):  # without what only addresses us, such as `app:` links
+        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
+            if any(index.find(words.encode())):
+                yield Finding(level, f"{problem}.\n{step}", "Names", page, line)

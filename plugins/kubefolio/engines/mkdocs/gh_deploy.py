@@ -1,0 +1,33 @@
+"""`mkdocs gh-deploy` replaces the site in a branch, so that branch has the record to compare with."""
+
+import os
+from dataclasses import replace
+from pathlib import Path
+
+import msgspec
+from mkdocs.config.defaults import MkDocsConfig
+
+from kubefolio.core.programs import run
+from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.outcome import sum_up
+from kubefolio.pipeline.policy import Policy
+from kubefolio.pipeline.publish.record import RECORD, parse_record, read_record, write_record
+from kubefolio.pipeline.reading.losses import ACCEPT_LOSS
+
+
+def compare_with_branch(policy: Policy, config: MkDocsConfig) -> Policy:
+    """Return the policy of a build that replaces the site in the remote's branch."""
+    branch = f"refs/heads/{config.remote_branch}"
+    # CI has cloned one commit of another branch, and a laptop lacks what CI has deployed since.
+    is_shallow = run("git", "rev-parse", "--is-shallow-repository") == "true"
+    depth = ["--depth=1"] if is_shallow else []
+    # The remote-tracking branch stays where it is, or MkDocs would push over someone else's commit without --force.
+    run("git", "fetch", "--no-tags", "--refmap=", *depth, "--", config.remote_name, branch)
+    record = parse_record(run("git", "cat-file", "blob", f"FETCH_HEAD:{RECORD}").encode())
+    accepts_loss = os.environ.get(ACCEPT_LOSS, "").lower() in ("1", "true")
+    return replace(policy, is_gh_deploy=True, accepts_loss=accepts_loss, readable_before=record.readable)
+
+
+def leave_record(content: Content, site: Path) -> None:
+    """Write the record that gets pushed with a site."""
+    write_record(msgspec.structs.replace(sum_up(content), hidden=read_record(site).hidden), site)
