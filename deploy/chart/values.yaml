@@ -20,8 +20,8 @@ git:
   ref: HEAD
   # The folder of mkdocs.yml in it.
   path: .
-  # How many commits to fetch. 0: all, for the track record with `gitops: .`, and for plugins that read past commits.
-  depth: 1
+  # How many commits to fetch. 0: all, which tell the build which files were private, and give the track record.
+  depth: 0
   # Let the builder write into its clone, for plugins that keep a cache there.
   writable: false
 # How often `live` builds the site again.

@@ -1,6 +1,7 @@
 """Other programs' templates in code appear as typed, and macros in code work. Jinja and Markdown are the judges."""
 
 import json
+import re
 import textwrap
 
 import pytest
@@ -25,7 +26,7 @@ PASTED = [
     "{{instance}} {{namespace}} {{ range }} {{cluster}} {{ claim }}",
     "{{ item }} {{ x | default('y') }} {{ lookup('env', 'HOME') }} {{ version | to_nice_yaml }}",
     "{{ config.x }} {{ config }} {{ environment }} {{ environment | default('dev') }} {{ now(utc=true) }}",
-    "{# Managed #}\n{% for version in groups['all'] %}{{ version }} {{ loop.index }}{% endfor %}",
+    "{% for version in groups['all'] %}{{ version }} {{ loop.index }}{% endfor %}",
     "{% set port = 80 %}{% if tls is defined %}{{ tls }}:{{ port }}{% else %}{{ vars.host }}{% endif %}",
     "{% set limit = 20 %}\n{{ states('sensor.attic') | float > limit }}",
     "{% macro row(a) %}{{ a }}{% endmacro %}\n{{ row(item.name) }}",
@@ -205,3 +206,23 @@ def test_a_new_site_shows_the_same_code_everywhere(tmp_path, engine):
     assert f"{COMMAND} {printed}" in BeautifulSoup("".join(texts), "html.parser").text
     if engine == "mkdocs":
         assert f"{COMMAND}\n{printed}\n" in site.read("site/login/index.md")
+
+
+@each_place
+@pytest.mark.parametrize("pasted", ["${{ github.sha }}", "{{ .Values.a }}", "{% if %}"])
+def test_a_comment_stays_out_whatever_is_pasted_beside_it(place, pasted):
+    assert render(place(f"a{{# private #}} {pasted}")) == place(f"a {pasted}")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_a_strict_build_names_the_first_tag_of_a_page_that_may_be_meant_either_way(tmp_path, engine):
+    doubtful = ["{{ port | default(80) }}", "{{ 1 + 1 }}", "{% if a is defined %}b{% endif %} {{ .c }}", "{# a #}"]
+    clear = ["{{ .Values.a }} {{ item }} ${{ false }} ${#a}", "{{ size | default(1) }}", "{% raw %}{# a #}{% endraw %}"]
+    site = SmallSite(tmp_path, engine)
+    site.configure()
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
+    for number, code in enumerate((*doubtful, *clear)):
+        site.write(f"docs/{number}.md", "---\nsize: 2\n---\n\n# A\n" + f"\n```\n{code}\n```\n" * 2)
+    named = re.findall(r"(\S+): this code may be", site.succeed("build"))
+    assert sorted(named) == [f"docs/{number}.md:8" for number in range(len(doubtful))]

@@ -20,7 +20,7 @@ from tests.pipeline.test_private_files import git
 pytestmark = pytest.mark.slow
 
 RUNBOOK = "# Restore\n\nThe spare disk is behind the marmalade.\n"
-LOST = "what was private under '/runbooks/' seems to be public now: 1 file"
+LOST = "what was private would be public now: 1 file"
 
 
 @pytest.fixture
@@ -88,7 +88,8 @@ def test_a_clone_without_the_private_repository_builds_the_same_site(tmp_path, e
     git(site.folder, "add -A", "commit -m second", "clone . ../ci")
     git(site.folder / "docs/runbooks", "init", "add -A", "commit -m marmalade")
     clone = SmallSite(tmp_path / "ci", engine)
-    assert "private" not in (site.succeed("build") + clone.succeed("build")).replace("nothing private", "")
+    for output in (site.succeed("build"), clone.succeed("build")):
+        assert output.count("!") == output.count("! docs/index.md: left out a private picture") == 1
     assert read_built(site) == read_built(clone)
     monkeypatch.chdir(site.folder)
     assert "--private" in check_pushed("", "").next, "the first commit has the runbook"
@@ -143,7 +144,7 @@ def test_a_build_warns_of_a_second_configuration_that_would_publish_private_page
 def test_plain_mkdocs_leaves_out_attachments_without_the_gate_even_if_a_plugin_makes_pages_of_them(site):
     hook = (
         "def on_files(files, config):\n"
-        "    files.get_file_from_path('ops/b.ipynb').is_documentation_page = lambda: True\n"
+        "    next(file for file in files if file.src_uri.endswith('.ipynb')).is_documentation_page = lambda: True\n"
     )
     site.write("notebooks.py", hook)
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("hooks: []", "hooks: [notebooks.py]"))

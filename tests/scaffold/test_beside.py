@@ -215,14 +215,14 @@ def write_track_record_site(options, page='{{ portfolio("track_record") }}'):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("gitops", "depth"), [(".", 0), (REMOTE, 1), ("../other", 1)])
-def test_the_pod_fetches_all_commits_if_the_track_record_is_read_from_its_clone(gitops, depth):
+@pytest.mark.parametrize("gitops", [".", REMOTE, "../other"])
+def test_the_pod_fetches_all_commits(gitops):
     git("init", "--quiet", "../other")
     git("-C", "../other", "remote", "add", "origin", f"{REMOTE}-other")
     write_track_record_site({"sources": {"gitops": gitops}})
     findings = add_deploy("argocd", HOST, TargetCluster(), asks=False)
     manifests = helm.template(Path("vendor/kubefolio"), load("deploy/values.yaml"), name="a", namespace="a")
-    assert f"--depth={depth}" in manifests
+    assert "--depth=0" in manifests
     assert not any("git.depth" in finding.text for finding in findings)
 
 
@@ -233,11 +233,12 @@ def test_a_pipeline_fetches_all_commits_for_the_track_record_of_one_of_several_c
 
 
 @pytest.mark.slow
-def test_a_track_record_that_is_added_later_gets_a_warning_about_the_depth():
+def test_a_shallow_clone_in_the_pod_gets_a_warning():
     write_track_record_site({"sources": {"gitops": "."}}, page="# No block")
     add_deploy("argocd", HOST, TargetCluster(), asks=False)
     assert "depth" not in load("deploy/values.yaml")["git"]
-    write_track_record_site({"sources": {"gitops": "."}})
+    values = Path("deploy/values.yaml")
+    values.write_text(values.read_text().replace("\ngit:\n", "\ngit:\n  depth: 1\n"))
     assert any("git.depth" in finding.text for finding in add_deploy("argocd", HOST, TargetCluster(), asks=False))
 
 

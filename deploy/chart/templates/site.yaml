@@ -136,7 +136,7 @@ spec:
           args:
             - --repo={{ required "git.repository: which repository has your mkdocs.yml?" .Values.git.repository }}
             - --ref={{ .Values.git.ref }}
-            - --depth={{ dig "depth" 1 .Values.git }}
+            - --depth={{ dig "depth" 0 .Values.git }}
             - --root=/git
             - --link=site
             - --period=60s

@@ -67,6 +67,9 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
             findings.append(replace(finding, level="warning"))
         elif problem.stops(STRICT):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))
+    has_leak = any(problem.severity is Severity.LEAK for problem in rehearsal.log.reported)
+    if rehearsal.public_files and not has_leak:  # which may be in a file's name
+        findings += (Finding("warning", news.text, "Pages") for news in rehearsal.public_files.describe())
     return findings
 
 

@@ -191,6 +191,7 @@ MOVED_MODULES = {
     "pages.reliability.findings": "rendering.pages.reliability.findings",
     "pages.reliability.view": "rendering.pages.reliability.view",
     "pipeline._volume": "pipeline.reading.last_data",
+    "pipeline.own_pages.private_moves": "compat.private_moves",
     "pipeline.memory": "pipeline.recording.recall",
     "portfolio": "rendering.portfolio",
     "portfolio.blocks": "rendering.portfolio.blocks",
@@ -250,6 +251,9 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "scaffold.pipelines": {
+        "compat.unused": "needs_history",
+    },
     "cli.check": {
         "cli.reviewing.named_lines": "find_private_names",
     },

@@ -123,3 +123,8 @@ def is_uvx() -> bool:
     from kubefolio.cli.terminal.installation import is_temporary  # noqa: PLC0415
 
     return is_temporary()
+
+
+def needs_history(*, has_gitops_url: bool = False) -> bool:  # noqa: ARG001
+    """Return whether a build reads its clone's past commits. Each one does, for the files that were private."""
+    return True

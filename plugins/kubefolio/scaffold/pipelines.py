@@ -8,13 +8,10 @@ from typing import Any
 
 import jinja2
 
-from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_file
-from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.files import package_path
 from kubefolio.facts.snapshot import is_encrypted
-from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.scaffold import layout
 from kubefolio.scaffold.packages import find_requirements
 from kubefolio.scaffold.record import name_snapshot
@@ -49,7 +46,6 @@ def render_pipelines(way: str, repository: Repository, settings: Settings, snaps
         "needs_key": needs_key(settings, snapshot),
         "site_dir": str(config.get("site_dir") or "site"),
         "draws_cards": "social" in _name_plugins(),
-        "needs_history": needs_history(),
         "stage": _choose_stage(repository),
     }
     files = {}
@@ -108,18 +104,6 @@ def list_snapshots(settings: Settings, snapshot: str = "") -> list[tuple[str, st
         if cluster.snapshot:
             snapshots.append((name, Path(cluster.snapshot).as_posix(), Path(cluster.history).as_posix()))
     return snapshots
-
-
-def needs_history(*, has_gitops_url: bool = False) -> bool:
-    """Return whether a plugin or the track record reads the clone's past commits. A URL is always fetched whole."""
-    if any(name.startswith("git-") or name == "rss" for name in _name_plugins()):
-        return True
-    config = Path("mkdocs.yml")
-    with override(sources=[]):  # the pod and CI only have what mkdocs.yml says
-        settings = load_settings(config)
-    sources = (settings.sources, *(cluster.sources for cluster in settings.clusters.values()))
-    reads_folder = any(source.gitops and Path(source.gitops.url).is_dir() for source in sources)
-    return reads_folder and not has_gitops_url and wants_track_record(settings, config)
 
 
 def keeps_cache() -> bool:

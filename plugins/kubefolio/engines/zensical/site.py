@@ -51,6 +51,7 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
             link_translations(project / "site", languages[0].url, addresses)
         content.check_site(project / "site", _list_expected(languages))
         shutil.copytree(project / "site", site, dirs_exist_ok=True)
+    content.end()
     return content.log.list_warnings()
 
 

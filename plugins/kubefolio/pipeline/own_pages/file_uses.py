@@ -15,9 +15,23 @@ from urllib.parse import unquote
 
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.core.page_text import blank_todos
+from kubefolio.pipeline.own_pages.links import resolve_link, rewrite_links
 from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, read_leniently
 
-_TEXTS = (*PAGE_SUFFIXES, ".css", ".html", ".j2", ".js", ".json", ".svg", ".txt", ".webmanifest", ".yaml", ".yml")
+_TEXTS = (
+    *PAGE_SUFFIXES,
+    ".css",
+    ".html",
+    ".j2",
+    ".js",
+    ".json",
+    ".py",
+    ".svg",
+    ".txt",
+    ".webmanifest",
+    ".yaml",
+    ".yml",
+)
 _INCLUDE = re.compile(
     r"""(?:(?<![;-])-+8<-+[ \t]|\{%[-+]?\s*(?:include[\w-]*|import|from|extends)|\bread_\w+\()\s*["']([^"'\n]+)"""
     r"|-8<-+\n(.*?)-+8<-+$",
@@ -26,8 +40,8 @@ _INCLUDE = re.compile(
 """A snippet, an include of Jinja or of a plugin, or a block with a snippet on each line."""
 _WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
 """Some languages put no space before or after a file's name."""
-_COMPUTED_NAME = re.compile(r"([\w.-]+)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
-"""As `step{{ number }}.png`."""
+_COMPUTED_NAME = re.compile(r"([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
+"""As `step{{ number }}.png`. Without a start, the rest of the name must be elsewhere in the page."""
 _PATTERN_SIGN = re.compile(r"[*?[(]")
 _ALTERNATIVES = re.compile(r"\{([^{}]*,[^{}]*)\}|@\(([^()]*)\)")
 _REPETITION = re.compile(r"[!+?*]\([^()]*\)")
@@ -47,13 +61,14 @@ class FileUses:
         """Take the site's folder, its docs/, its `mkdocs.yml`, and the paths of all files in docs/."""
         self._docs = docs
         options = [config.get("markdown_extensions"), list_plugins(config)]
-        folders = (*_find_values(options, "base_path"), *_find_values(options, "include_dir"))
+        folders = (*find_values(options, "base_path"), *find_values(options, "include_dir"))
         self._include_folders = [base, docs, *(base / folder for folder in folders)]
-        self.appended = set(self._locate(_find_values(options, "auto_append"), ""))
+        self.appended = set(self._locate(find_values(options, "auto_append"), ""))
         """The snippets that every page gets."""
         self._included = set[str]()
         self._by_last_word = defaultdict[str, list[tuple[str, str]]](list)
-        for path in paths:
+        self._paths = set(paths)
+        for path in self._paths:
             name = _fold(posixpath.basename(path.removesuffix("/index.html")))
             self._by_last_word[["", *_WORD.findall(name)][-1]].append((name, path))
 
@@ -70,8 +85,8 @@ class FileUses:
                     yield from (Path(os.path.relpath(file, self._docs)).as_posix() for file in files)
                     break
 
-    def _list_directly_included(self, source: str) -> Iterator[str]:
-        text = self._read(source)
+    def find_included(self, text: str, source: str) -> Iterator[str]:
+        """Yield the files that the text of a source includes."""
         for include in _INCLUDE.finditer(text):
             option = _EXCLUDE.match(text, include.end())
             excluded = self._locate([option[1]] if option else [], source)
@@ -83,7 +98,7 @@ class FileUses:
         waiting = sorted(sources)
         while waiting:
             source = waiting.pop()
-            for path in sorted(set(self._list_directly_included(source)) - included.keys()):
+            for path in sorted(set(self.find_included(self._read(source), source)) - included.keys()):
                 included[path] = source
                 self._included.add(path)
                 waiting.append(path)
@@ -91,15 +106,31 @@ class FileUses:
 
     def list_mentioned(self, sources: Iterable[str], among: Collection[str], text: str = "") -> set[str]:
         """Return the files among some whose name is in the sources or in a text, or in a file that those mention."""
-        mentioned = set(self._find_names(text)).intersection(among)
+        mentioned = set(self.find_names(text)).intersection(among)
         waiting = [*sources, *mentioned] if among else []
         while waiting:
-            new = set(self._find_names(self._read(waiting.pop()))).intersection(among) - mentioned
+            source = waiting.pop()
+            new = set(self.find_names(self._read(source))).intersection(among) - mentioned
+            if new and source.endswith(PAGE_SUFFIXES):
+                new &= self.find_meant(self._read(source), source)
             mentioned |= new
             waiting += new
         return mentioned
 
-    def _find_names(self, text: str) -> Iterator[str]:
+    def find_meant(self, text: str, page: str) -> set[str]:
+        """Return the files that a page names. Editors call each pasted picture image.png, so a link means its own."""
+        linked = set()
+
+        def take(target: str) -> str:
+            path = resolve_link(target, posixpath.dirname(page))
+            if path not in self._paths:
+                return target
+            linked.add(path)
+            return "-"
+
+        return set(self.find_names(rewrite_links(text, take))) | linked
+
+    def find_names(self, text: str) -> Iterator[str]:
         """Yield the files whose name is in a text, in whatever folder they are. An index.html has its folder's."""
         text = _fold(unquote(html.unescape(text)))
         text = re.sub(r"\\(?=\W|_)", "", text)  # an escape of Markdown or of a shell
@@ -107,7 +138,8 @@ class FileUses:
             yield from (path for name, path in self._by_last_word[word] if name in text)
         for start, end in _COMPUTED_NAME.findall(text) if "{{" in text else ():
             for files in self._by_last_word.values():
-                yield from (path for name, path in files if fnmatchcase(name, f"{start}*{end}"))
+                fitting = ((name, path) for name, path in files if fnmatchcase(name, f"{start}*{end}"))
+                yield from (path for name, path in fitting if start or name.removesuffix(end) in text)
 
 
 def _fold(name: str) -> str:
@@ -126,11 +158,11 @@ def _expand(folder: Path, name: str) -> list[Path]:
     return [folder / each for each in names if os.path.isfile(folder / each)]  # noqa: PTH113  # Path fails at long names
 
 
-def _find_values(options: object, key: str) -> Iterator[str]:
+def find_values(options: object, key: str) -> Iterator[str]:
     """Yield the values of an option, at any depth."""
     if isinstance(options, dict):
         value = options.get(key) or []
         yield from map(str, value if isinstance(value, list) else [value])
         options = list(options.values())
     for inner in options if isinstance(options, list) else ():
-        yield from _find_values(inner, key)
+        yield from find_values(inner, key)

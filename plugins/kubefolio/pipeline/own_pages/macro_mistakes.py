@@ -11,6 +11,7 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config
 from kubefolio.core.page_text import blank_code
 from kubefolio.core.text import line_at
 from kubefolio.pipeline.own_pages.own_texts import find_published_folders
+from kubefolio.pipeline.own_pages.page_files import read_leniently
 from kubefolio.rendering.macros.pasted_code import uses_our_names
 
 _QUOTED = re.compile(r"(?<!\w)'([^']+)'|has no element -?(\d+)")
@@ -81,3 +82,11 @@ def _find_macros(text: str, problem: str, environment: Environment) -> list[re.M
     for option in _LACKING.findall(problem):
         found = [macro for macro in found if not re.search(rf"\b{option}\s*=", macro[0])] or found
     return found
+
+
+def locate_in_page(page: Path, source: str, position: int) -> int:
+    """Return the line of a page for a position in what Jinja got of it, without front matter; 0 if it's elsewhere."""
+    given = source.split("\n")
+    index = source.count("\n", 0, position)
+    numbers = [number for number, line in enumerate(read_leniently(page).split("\n"), 1) if line == given[index]]
+    return next(iter(numbers[given[:index].count(given[index]) :]), 0)

@@ -4,7 +4,6 @@ import os
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator
-from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import filterfalse
 from pathlib import Path, PurePosixPath
@@ -27,8 +26,6 @@ from kubefolio.pipeline.own_pages.private_mark import MarkReader
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns, is_misplaced
 
 _WHOLE_PAGE = re.compile(r"\A---|^# ", re.MULTILINE)
-_MISTYPED_FOLDER = 0.87
-"""Enough for `runbook` and `runbooks`, and too much for `notes` and `nodes`."""
 _FOUND_BY_NAME = re.compile(
     r"(?:index|404)\.(?:md|html)|CNAME|robots\.txt|favicon\.ico|_headers|_redirects|\.well-known/.+"
 )
@@ -63,9 +60,17 @@ class PrivateFiles:
         """All files that the public site lacks, as far as that's known before it's built."""
         self.attachments = set[str]()
         """The files that only stay in the public site if it refers to them once it's built."""
+        self.beside = set[str]()
+        """The attachments that no private page names."""
+        self.published = {path for path, mark in marks.items() if mark is False and path.endswith(PAGE_SUFFIXES)}
+        """The files that the owner has marked as public, and their translations."""
+        if self.published:
+            self.published |= {path for path in marks if self.published.intersection(self._list_originals(path))}
+        self.published |= self.patterns.excepted
         if self.paths:
             self.paths |= set(self._find_copies())
             self._add_used()
+        self.published -= self.paths
         for path, mark in marks.items():
             is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
             if isinstance(mark, str) and path not in unpublished and not (is_backup or is_hidden(path)):
@@ -76,13 +81,13 @@ class PrivateFiles:
         self.mistakes.update(self._describe_lookalikes())
 
     def _describe_lookalikes(self) -> Iterator[str]:
-        """Yield a line for each folder with unmarked pages whose name is nearly that of a private one beside it."""
+        """Yield a line for each folder with unmarked pages that differs from a private one by case or plural."""
         named = {*self.marked_folders, *self.patterns.list_plain_paths()}
         private = [folder for folder in named if any(path.startswith(f"{folder}/") for path in self.paths)]
         pages = (PurePosixPath(path) for path in self.unmarked if private and path.endswith(PAGE_SUFFIXES))
-        for folder in {folder for page in pages for folder in page.parents[:-1]}:
-            for other in map(PurePosixPath, private):
-                if folder != other and folder.parent == other.parent and _is_mistyped(folder.name, other.name):
+        for folder in {str(folder) for page in pages for folder in page.parents[:-1]}:
+            for other in private:
+                if folder != other and folder.lower().removesuffix("s") == other.lower().removesuffix("s"):
                     yield (
                         f"docs/{folder}/ is public, and looks like the private docs/{other}/. "
                         "Move its pages there, or write 'private: false' in its .meta.yml"
@@ -176,7 +181,7 @@ class PrivateFiles:
         return FileUses(self._base, self.docs, self.config, self.all)
 
     def _add_used(self) -> None:
-        """Add what private pages include, and their attachments. Note each private file that a public page includes."""
+        """Add what private pages include, and their attachments."""
         uses = self._uses
         sources = set(filterfalse(is_hidden, self.paths))
         if not sources:
@@ -184,31 +189,49 @@ class PrivateFiles:
         others = self.all.difference(self.paths, self._unpublished)
         others = set(filterfalse(_FOUND_BY_NAME.fullmatch, others))
         included = uses.list_included(sources)
-        fragments = {path for path in others.intersection(included) if not self._is_whole_page(path)}
-        public = self.all.difference(self.paths, self._unpublished, fragments)
-        attachments = self._find_attachments({*sources, *included}, others - fragments)
-        public.difference_update(attachments)
-        public.update(self._list_templates(), uses.appended)
-        shared = uses.list_included(public)
-        for path in self.paths.intersection([*shared, *uses.appended]):
+        fragments = {path for path in others.intersection(included) if not self.is_whole_page(path)}
+        assets = {path for path in others if not path.endswith(PAGE_SUFFIXES)}
+        named = self._add_translations(uses.list_mentioned({*sources, *included}, assets), assets) | fragments
+        self.beside = list_beside(sources, assets) - named
+        self.hold_back(named | self.beside)
+
+    def hold_back(self, paths: Iterable[str]) -> None:
+        """Keep some files out of the public site, unless it includes them or refers to them."""
+        held = {path for path in paths if not _FOUND_BY_NAME.fullmatch(path)}
+        public = self._list_public(held)
+        shared = self._uses.list_included(public)
+        for path in self.paths.intersection([*shared, *self._uses.appended]):
             source = posixpath.normpath(f"docs/{shared[path]}") if path in shared else "auto_append"
             self.mistakes.add(f"{source}: includes docs/{path}, which is private. Link to it instead")
-        public.update(shared)
-        attachments.update(path for path in fragments if not path.endswith(PAGE_SUFFIXES))
-        self.attachments = attachments - public - self.patterns.excepted
-        mentioned = uses.list_mentioned(public, self.attachments, str(self.config))
-        self.paths |= {path for path in fragments - public if path.endswith(PAGE_SUFFIXES)}
-        self.paths |= self.attachments - mentioned
+        held.difference_update(shared, public, self.patterns.excepted)
+        self.attachments.update(path for path in held if not path.endswith(PAGE_SUFFIXES))
+        self.paths |= held - self.attachments
+        self.paths |= self.list_unused(self.attachments)
 
-    def _find_attachments(self, sources: set[str], files: Iterable[str]) -> set[str]:
-        """Return the files that the sources mention, with their translations, and those in a private page's folder."""
-        assets = {path for path in files if not path.endswith(PAGE_SUFFIXES)}
-        originals = set(map(self._untranslate, self._uses.list_mentioned(sources, assets)))
-        pages = (path for path in sources & self.paths if path.endswith(PAGE_SUFFIXES))
-        folders = tuple({f"{posixpath.dirname(path)}/" for path in pages})
-        return {path for path in assets if path.startswith(folders) or self._untranslate(path) in originals}
+    def list_unused(self, paths: set[str]) -> set[str]:
+        """Return those of some files that nothing public names. Of a page, only including a fragment is a use."""
+        if not paths:
+            return set()
+        public = self._list_public(paths)
+        included = {path for path in self._uses.list_included(public) if not self.is_whole_page(path)}
+        assets = {path for path in paths | self.attachments if not path.endswith(PAGE_SUFFIXES)}
+        mentioned = self._uses.list_mentioned(public | included, assets, str(self.config))
+        return paths - included - public - self._add_translations(mentioned, assets)
 
-    def _is_whole_page(self, path: str) -> bool:
+    def _list_public(self, doubtful: set[str]) -> set[str]:
+        """Return the owner's files that can bring others into the public site."""
+        macros = (self._plugins.get("macros") or {}).get("module_name", "main")
+        code = [self._base / str(file) for file in (*(self.config.get("hooks") or ()), f"{macros}.py")]
+        public = self.all.difference(self.paths, self._unpublished, self.attachments, doubtful)
+        return public.union(
+            self._list_templates(), self._uses.appended, (os.path.relpath(file, self.docs) for file in code)
+        )
+
+    def _add_translations(self, paths: set[str], among: set[str]) -> set[str]:
+        originals = set(map(self._untranslate, paths))
+        return {path for path in among if self._untranslate(path) in originals}
+
+    def is_whole_page(self, path: str) -> bool:
         """Return whether a file has front matter or a title, unlike a fragment that's only there to be included."""
         return path.endswith(PAGE_SUFFIXES) and bool(_WHOLE_PAGE.search(blank_code(read_leniently(self.docs / path))))
 
@@ -220,12 +243,10 @@ class PrivateFiles:
         return [os.path.relpath(folder / path, self.docs) for path in list_docs(folder)]
 
 
-def _is_mistyped(name: str, meant: str) -> bool:
-    """Return whether a folder's name is nearly another's. `cluster-1`, `site-b` and `unlisted` have real siblings."""
-    typed = name.lower()
-    meant = meant.lower()
-    is_sibling = typed[0] != meant[0] or bool(re.search(r"\d|[-_ ].$", typed))
-    return typed == meant or (not is_sibling and SequenceMatcher(None, typed, meant).ratio() > _MISTYPED_FOLDER)
+def list_beside(pages: Iterable[str], files: Iterable[str]) -> set[str]:
+    """Return the files that aren't pages, and are in or below the folder of some page, other than docs/ itself."""
+    folders = tuple({f"{posixpath.dirname(path)}/" for path in pages if path.endswith(PAGE_SUFFIXES)})
+    return {path for path in files if path.startswith(folders) and not path.endswith(PAGE_SUFFIXES)}
 
 
 def _spell_addresses(path: str) -> list[str]:

@@ -6,9 +6,11 @@ reported. The built-in names, which other programs have too, only count with a f
 does, while `config.x` and `namespace` don't.
 
 Any other expression with an unknown name, or with nothing but a plain value, is shown as typed. The remaining tags
-may hide private text: comments, conditions, loops and assignments. They run, unless Jinja fails on their *section*,
+may hide private text: conditions, loops and assignments. They run, unless Jinja fails on their *section*,
 which is the tags of one block that are no macros. A branch of a macro is a section of its own, as Jinja may never reach
-it. `raw` and `{% if false %}` always run.
+it. Comments, `raw` and `{% if false %}` always run.
+
+A tag that's no macro, but that Jinja can run, may be meant either way. The build names the first one of a page.
 """
 
 from __future__ import annotations
@@ -20,10 +22,10 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import NamedTuple
 
-from jinja2 import Environment, Template, TemplateError, Undefined, meta, nodes, pass_context
+from jinja2 import Environment, StrictUndefined, Template, TemplateError, Undefined, meta, nodes, pass_context
 from jinja2.defaults import DEFAULT_NAMESPACE
 from jinja2.ext import Extension
 from jinja2.idtracking import symbols_for_node
@@ -38,6 +40,8 @@ _BUILT_IN |= {"plugin", *DEFAULT_NAMESPACE}
 _USE = re.compile(r"""(?<![\w.$])(?P<name>\w+)(?:(?P<call>\()|(?:\.|\[["']?)(?P<field>\w+))|"[^"]*"|'[^']*'""")
 """A name that's called or has a field. Strings are matched to skip them."""
 _OUR_LINK = re.compile(r'<a (?:class="kf-fact"|href="claim:).*?</a>')
+DOUBT_MACRO = "kubefolio_doubt"
+"""The function that gets a page's text, and the position of a tag that may be meant either way."""
 _JUDGED = "<judged>"
 """The name of a template whose code needs no second look."""
 
@@ -119,11 +123,29 @@ class PastedCode(Extension):
         source = bytes.fromhex(encoded).decode().replace("\r\n", "\n")
         tags = list(self._scan(source))
         typed = {tag for tag in tags if tag.code_end and tag.text == env.comment_start_string}
-        typed |= self._find_typed(self._group([tag for tag in tags if tag not in typed]), context.get_all())
+        comments = {tag for tag in tags if tag.code_end and tag.text.startswith(env.comment_start_string)} - typed
+        groups = self._group([tag for tag in tags if tag not in typed and tag not in comments])
+        variables = context.get_all()
+        as_typed, foreign = self._find_typed(groups, variables)
+        typed |= as_typed
+        doubtful = (group[0] for group in foreign if group[0] not in typed or self._could_run(group, variables))
+        first = min((tag.start for tag in (*comments, *islice(doubtful, 1))), default=None)
+        if first is not None and DOUBT_MACRO in variables:
+            variables[DOUBT_MACRO](source, first)
         for tag in reversed(tags):
             new = self._start.sub(self._quote, tag.text) if tag in typed else self._print_plainly(tag)
             source = source[: tag.start] + new + source[tag.start + len(tag.text) :]
         return env.template_class.from_code(env, env.compile(source, _JUDGED, filename), env.make_globals(None))
+
+    def _could_run(self, group: list[_Tag], variables: Mapping[str, object]) -> bool:
+        """Return whether some tags allow for a name that the page lacks, as with `default` or `is defined`."""
+        tree = self._parse(group)
+        if not tree or _list_names(tree) <= variables.keys():
+            return False
+        with suppress(Exception):  # of any filter or function
+            self.environment.overlay(undefined=StrictUndefined).from_string(tree).render(variables)
+            return True
+        return False
 
     def _print_plainly(self, tag: _Tag) -> str:
         """Return a macro that prints no link of ours into code, and still strips the same spaces."""
@@ -204,8 +226,11 @@ class PastedCode(Extension):
                     stack.append(groups[-1])
         return groups
 
-    def _find_typed(self, groups: list[list[_Tag]], variables: Mapping[str, object]) -> set[_Tag]:
-        """Return the tags that are shown as typed."""
+    def _find_typed(
+        self, groups: list[list[_Tag]], variables: Mapping[str, object]
+    ) -> tuple[set[_Tag], list[list[_Tag]]]:
+        """Return the tags that are shown as typed, and all groups that are no macros."""
+        foreign = []
         typed = set[_Tag]()
         sections = defaultdict[_Section, list[_Tag]](list)
         branches: list[tuple[_Tag, _Tag]] = []
@@ -226,6 +251,7 @@ class PastedCode(Extension):
                 own_section = _Section(first.code_end, group[-1].code_end, max(around, default=0))
                 section = next(filter(None, local.values()), own_section)
                 sections[section] += group
+                foreign.append(group)
                 if not tree or self._is_foreign_value(first, tree, names, variables):
                     typed.update(group)
             if tree:
@@ -234,7 +260,7 @@ class PastedCode(Extension):
         for tags in sections.values():
             if not typed.issuperset(tags) and self._fails(tags, variables):
                 typed.update(tags)
-        return typed
+        return typed, foreign
 
     def _find_assigners(
         self,
@@ -245,8 +271,8 @@ class PastedCode(Extension):
     ) -> dict[str, _Section | None]:
         """Return the section that assigns each name for a tag; None for a macro, or for an earlier block that runs."""
         assigners: dict[str, _Section | None] = {}
-        for name, scope_end, section in assignments:
-            if tag.start >= scope_end:
+        for name, scope_end, section in reversed(assignments):  # the last one counts, and running a section is slow
+            if tag.start >= scope_end or name in assigners:
                 continue
             if not section or tag.start < section.last_code_end:
                 assigners[name] = section

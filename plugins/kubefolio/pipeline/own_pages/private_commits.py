@@ -1,0 +1,127 @@
+"""Read from Git's history which files were private at each commit."""
+
+import posixpath
+import re
+import tomllib
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+
+from kubefolio.config.mkdocs_yml import list_config_files, list_inherited, parse_config
+from kubefolio.core.errors import SettingsError, SourceError
+from kubefolio.core.text import TextError
+from kubefolio.pipeline.own_pages.file_uses import FileUses, find_values
+from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden, name_original
+from kubefolio.pipeline.own_pages.private import PrivateFiles, list_beside
+from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark
+from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns
+from kubefolio.pipeline.own_pages.private_trail import DocsState
+from kubefolio.sources.gitops.files import git
+
+_ENTRY = re.compile(r":\d+ (?P<mode>\d+) \w+ (?P<blob>\w+) \w\0(?P<path>[^\0]+)\0|(?P<commit>\w+)\0")
+"""A changed file or a commit in `git log --raw -z`."""
+_KEY = re.compile(r"private\W{0,3}:")
+
+
+def read_git(folder: Path, *arguments: str) -> str:
+    """Return Git's output, whatever its user has configured, and whoever owns the clone; empty if it fails."""
+    with suppress(SourceError):
+        return git.run(folder, arguments).decode(errors="replace").strip()
+    return ""
+
+
+class CommitReader:
+    """Replays the commits that changed docs/ or the site's configuration."""
+
+    def __init__(self, config_file: Path, files: PrivateFiles, blobs: git.Blobs) -> None:
+        """Take `mkdocs.yml`, today's files, and what reads the repository's blobs."""
+        self._files = files
+        self._blobs = blobs
+        top = Path(read_git(files.docs, "rev-parse", "--show-toplevel"))
+        self._prefix = read_git(files.docs, "rev-parse", "--show-prefix")
+        configs = map(Path.resolve, {config_file, *list_config_files(config_file.parent), *list_inherited(config_file)})
+        paths = [file.relative_to(top).as_posix() for file in configs if file.is_relative_to(top)]
+        self._options = dict.fromkeys(sorted(paths), "")
+        """The value of `private_docs` in each configuration."""
+        options = ("--reverse", "--topo-order", "-m", "--raw", "--no-renames", "--no-abbrev", "-z", "--format=%H")
+        log = git.run(top, ["log", *options, "--", self._prefix or ".", *paths]).decode(errors="replace")
+        self._changes: dict[str, dict[str, str]] = {}
+        for entry in _ENTRY.finditer(log):
+            if entry["commit"]:
+                changed = self._changes.setdefault(entry["commit"], {})
+            else:  # it has no blob if it's deleted, a symbolic link or a submodule
+                changed[entry["path"]] = entry["blob"] if entry["mode"].startswith("100") else ""
+        self._ever = {path.removeprefix(self._prefix) for each in self._changes.values() for path in each}
+        self._originals = {path: name_original(path) for path in self._ever if name_original(path) != path}
+        assets = (path for path in self._ever if not path.endswith(PAGE_SUFFIXES))
+        self._uses = FileUses(config_file.parent, files.docs, files.config, assets)
+        self._match = cache(self._match_patterns)
+        self._list_used = cache(self._read_used)
+
+    def list_states(self) -> Iterator[DocsState]:
+        """Yield docs/ at each commit, the oldest first."""
+        blobs: dict[str, str] = {}
+        marks: dict[str, bool] = {}
+        for commit, changes in self._changes.items():
+            blobs = dict(blobs)
+            for file, blob in changes.items():
+                if file in self._options:
+                    self._options[file] = self._read_option(file, blob)
+                    continue
+                path = file.removeprefix(self._prefix)
+                blobs.pop(path, None)
+                marks.pop(path, None)
+                if blob:
+                    blobs[path] = blob
+                    if (mark := self._read_mark(path, blob)) is not None:
+                        marks[path] = mark
+            yield self._describe(blobs, marks, commit)
+
+    def _describe(self, blobs: dict[str, str], marks: dict[str, bool], commit: str) -> DocsState:
+        marked: dict[str, bool] = {}
+        for meta in sorted((path for path in marks if not path.endswith(PAGE_SUFFIXES)), key=len):  # the nearest wins
+            folder = meta.removesuffix(self._files.meta_name)
+            marked |= {path: marks[meta] for path in blobs if path.startswith(folder)}
+        marked |= marks
+        marked |= dict.fromkeys(self._match("\n".join(self._options.values())) & blobs.keys(), True)
+        for translation, original in self._originals.items():
+            if translation in blobs and original in marked:
+                marked.setdefault(translation, marked[original])
+        private = {path for path, mark in marked.items() if mark}
+        pages = [path for path in private if path.endswith(PAGE_SUFFIXES) and not is_hidden(path)]
+        private.update(used for page in pages for used in self._list_used(page, blobs[page]) if used in blobs)
+        beside = list_beside(pages, blobs) - private
+        published = {path for path in marked.keys() - private if path.endswith(PAGE_SUFFIXES)}
+        return DocsState(blobs, private | beside, beside, published, commit)
+
+    def _read(self, blob: str) -> str:
+        return self._blobs.read(blob).decode("utf-8-sig", "replace")
+
+    def _read_used(self, page: str, blob: str) -> set[str]:
+        text = self._read(blob)
+        fragments = (path for path in self._uses.find_included(text, page) if not self._files.is_whole_page(path))
+        return {*self._uses.find_meant(text, page), *fragments}
+
+    def _read_mark(self, path: str, blob: str) -> bool | None:
+        is_meta = posixpath.basename(path) == self._files.meta_name
+        text = self._read(blob) if is_meta or path.endswith(PAGE_SUFFIXES) else ""
+        if _KEY.search(text.lower()):
+            with suppress(TextError):  # an unclear mark stopped that commit's build
+                return read_folder_mark(text) if is_meta else read_private_mark(text)
+        return None
+
+    def _read_option(self, file: str, blob: str) -> str:
+        text = self._read(blob) if blob else ""
+        if OPTION not in text:
+            return ""
+        try:
+            config = tomllib.loads(text) if file.endswith(".toml") else parse_config(text)
+        except (TextError, tomllib.TOMLDecodeError):  # that commit couldn't be built
+            return self._options[file]
+        return "\n".join(find_values(config, OPTION))
+
+    def _match_patterns(self, text: str) -> set[str]:
+        with suppress(SettingsError):  # likewise
+            return PrivatePatterns(text, self._files.docs, self._ever).private
+        return set()

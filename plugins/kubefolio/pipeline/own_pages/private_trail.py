@@ -1,0 +1,133 @@
+"""Follow private files from one state of docs/ to the next.
+
+It's the same file if it has the same path or content, or if Git finds that it was renamed or copied.
+"""
+
+import mimetypes
+import posixpath
+import re
+import subprocess
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from hashlib import shake_128
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import msgspec
+
+from kubefolio.core.errors import SourceError
+from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden
+from kubefolio.sources.gitops.files import git
+
+_EMPTY = ("e69de29bb2d1", "473a0f4c3be8")
+"""How the ID of an empty blob begins, with SHA-1 and SHA-256."""
+_CHUNK = re.compile(rb"[^\r\n]{1,64}")
+"""What Git compares: lines, and long ones in parts."""
+ReadBlob = Callable[[str], str]
+"""Returns the result of `scramble` for a blob's ID."""
+
+
+class DocsState(msgspec.Struct):
+    """The files in docs/ at a commit, or at a build."""
+
+    blobs: dict[str, str] = {}
+    """Git's ID of each file's content, by its path."""
+    private: set[str] = set()
+    beside: set[str] = set()
+    """Those of the private files that only lie beside a private page."""
+    published: set[str] = set()
+    """The files that the owner has marked as public."""
+    commit: str = ""
+
+
+class Exposure(msgspec.Struct):
+    """How a file stopped being private."""
+
+    after: str
+    """The commit before that; empty if it isn't committed."""
+    was_moved: bool
+    """Whether it left its place, or its folder lost its `.meta.yml`."""
+
+
+class Trail(msgspec.Struct):
+    """All that has been private up to a state of docs/."""
+
+    state: DocsState = msgspec.field(default_factory=DocsState)
+    by_path: dict[str, str] = {}
+    """Where each file was when it was private."""
+    by_blob: dict[str, str] = {}
+    used: set[str] = set()
+    """The paths that were private for a better reason than lying beside a page."""
+    exposed: dict[str, Exposure] = {}
+    """The files that are neither private any more, nor published by the owner."""
+
+    def advance(self, now: DocsState, read: ReadBlob) -> None:
+        """Go on to the next state."""
+        before = self.state
+        self.state = now
+        if not (self.by_path or now.private):
+            return
+        public = {blob for path, blob in before.blobs.items() if path not in self.by_path or path in before.published}
+        self.by_path |= {path: path for path in now.private}
+        self.used |= now.private - now.beside
+        for path in self.by_path.keys() & now.blobs.keys() - now.published:
+            self.by_blob[now.blobs[path]] = self.by_path[path]
+        gone = before.blobs.keys() - now.blobs.keys()
+        if before.blobs:  # in the first state, nothing tells which of two files is the copy
+            self._follow_content(before, gone, public, read)
+
+        unmarked_folders = tuple(f"{posixpath.dirname(path)}/" for path in gone if is_hidden(path))
+        earlier = self.exposed
+        self.exposed = {}
+        for path in self.by_path.keys() & now.blobs.keys() - now.private - now.published:
+            was_moved = self.by_path[path] not in now.blobs or path.startswith(unmarked_folders)
+            self.exposed[path] = earlier.get(path) or Exposure(before.commit if now.commit else "", was_moved)
+
+    def _follow_content(self, before: DocsState, gone: set[str], public: set[str], read: ReadBlob) -> None:
+        """Add the files that have got a private one's content. What a public file had as well is no secret."""
+        blobs = self.state.blobs
+        changed = {path: blobs[path] for path in blobs.keys() - self.by_path.keys() if blobs[path] not in public}
+        # Only a move puts a file in the place of another.
+        may_replace = not gone.isdisjoint(self.by_path)
+        new = {blob for path, blob in changed.items() if is_text(path) and (may_replace or path not in before.blobs)}
+        old = {blob for path, blob in before.blobs.items() if is_text(path)} if new else set()
+        # Few files resemble a private one, and only for those does it matter whether a public one is closer.
+        sources = _ask_for_sources(old, _ask_for_sources(old - public, new, read), read)
+        for path, blob in changed.items():
+            source = blob if blob in self.by_blob else sources.get(blob, "")
+            origin = self.by_blob.get(source)
+            if not origin or source in public or source.startswith(_EMPTY):
+                continue
+            if origin.endswith(PAGE_SUFFIXES) or not path.endswith(PAGE_SUFFIXES):  # a page may quote a script
+                self.by_path[path] = origin
+                self.by_blob[blob] = origin
+
+
+def is_text(path: str) -> bool:
+    """Return whether a file may still resemble itself after an edit, unlike a picture."""
+    kind = mimetypes.guess_type(path)[0] or ""
+    return "svg" in kind or not kind.startswith(("image", "video", "audio", "font"))
+
+
+def scramble(content: bytes) -> str:
+    """Return a text that Git finds as similar to others as this one, but that nobody can read in the cache."""
+    if b"\0" in content or not content.strip():
+        return ""
+    hashed = _CHUNK.sub(lambda chunk: shake_128(chunk[0]).hexdigest(32)[: len(chunk[0])].encode(), content)
+    return hashed.decode().replace("\r", "").rstrip() + "\n"  # older Gits skip a last line without its end
+
+
+def _ask_for_sources(old: Collection[str], new: Collection[str], read: ReadBlob) -> dict[str, str]:
+    """Return the old blob that Git takes for the source of each new one. This needs no repository."""
+    if not (old and new):
+        return {}
+    with suppress(SourceError), TemporaryDirectory() as folder:  # without Git, the path and the content still tell
+        for side, blobs in (("old", old), ("new", new)):
+            Path(folder, side).mkdir()
+            for blob in blobs:
+                if text := read(blob):
+                    Path(folder, side, blob).write_bytes(text.encode())
+        command = [git.program(), "diff", "--no-index", "--name-status", "--find-copies", "-l0", "old", "new"]
+        done = subprocess.run(command, cwd=folder, env=git.environment(), capture_output=True, text=True, check=False)  # noqa: S603
+        return {target: source for source, target in re.findall(r"\told/(\w+)\tnew/(\w+)", done.stdout)}
+    return {}
