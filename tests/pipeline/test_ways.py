@@ -211,11 +211,18 @@ def test_each_way_meets_each_mishap(name, site, lab, tmp_path):
     git("init", str(infra))
     commit(infra)
     sources = {**lab.sources, "gitops": infra.as_uri(), "prometheus": f"{lab.url}/prometheus"}
-    site.configure(sources=sources, only=["applications"])
+    site.configure(sources=sources, only=["applications"], private_docs="/runbooks/")
+    site.write("docs/runbooks/restore.md", "# Restore\n\nThe disk is behind the marmalade.\n")
     way = _Way(name.replace(",", ""), site)
     first = way.publish()
     assert (first.code, CLEAN in first.output) == (0, typed == "stops"), first.output
     assert "The same" in way.read("applications/inventory.csv")
+
+    git("mv", "docs/runbooks/restore.md", "docs")
+    assert "what was private would be public now" in way.publish().output
+    assert way.read("restore/index.html") == ""
+    git("mv", "docs/restore.md", "docs/runbooks")
+    assert way.publish().code == 0
 
     for mishap, (lab.refused, lab.status) in MISHAPS.items():
         moved = infra.rename(tmp_path / "away" if mishap == "Git is down" else infra)
@@ -278,6 +285,8 @@ def test_a_snapshot_that_is_newer_than_the_memory_may_have_other_names(site):
         elsewhere.setenv("CI", "true")
         site.succeed("snapshot")
     assert "only some of the cluster's names" in site.succeed("build", "--from", "snapshot.json")
+    shutil.rmtree("site")
+    assert "only some of the cluster's names" in site.succeed("check", "--from", "snapshot.json")
 
 
 # --- check
@@ -295,16 +304,22 @@ def test_check_agrees_with_build(site, lab, engine, text, code):
 
 def test_check_scans_the_markdown_where_a_plugin_is_missing(site):
     FILE.write_text(FILE.read_text().replace("plugins:\n", "plugins:\n- not-installed\n"))
-    assert "only their Markdown is scanned" in site.succeed("check")
+    assert "only scanned as they're written" in site.succeed("check")
     site.write("docs/index.md", TYPED)
-    assert "docs/index.md:3" in site.refuse("check")
+    site.write("docs/a.csv", "192.168.1.20")
+    assert re.findall(r"✗.* (docs/\S+):", site.refuse("check")) == ["docs/a.csv:1", "docs/index.md:3"]
+
+
+def test_check_fails_at_a_mistake_in_the_settings(site):
+    FILE.write_text(f"{FILE.read_text()}nav: 3\n")
+    assert "'nav'" in site.refuse("check")
 
 
 @pytest.mark.parametrize("status", [401, 403])
 def test_check_is_unverified_while_one_of_two_clusters_gives_nothing(site, lab, status):
     site.succeed("snapshot")
     site.configure(clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "snapshot.json"}})
-    lab.refused, lab.status = "/v1/", status
+    lab.refused, lab.status = "/v1", status
     assert "? home: " in site.refuse("check", code=3)
 
 
@@ -369,3 +384,45 @@ def test_the_file_of_1_7_0_survives_a_rebuild(lab, tmp_path, has_new_address):
     lab.reinstall("second")
     assert preview().read_bytes() == data
     assert not index.exists()
+
+
+@pytest.mark.usefixtures("site")
+def test_an_empty_cluster_replaces_nothing_even_if_no_id_can_be_read(lab):
+    lab.refused = "/namespaces"
+    preview()
+    lab.reinstall("second")
+    for _ in range(2):
+        assert NODE in preview().read_text()
+
+
+def test_the_command_for_the_old_site_works_with_several_clusters_and_before_the_new_one_answers(site, lab, tmp_path):
+    site.configure(
+        clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "edge.json"}}, only=["applications"]
+    )
+    preview()
+    write_kubeconfig(tmp_path / "lab", url=f"{lab.url}/new", token="t")
+    lab.refused = "/"
+    flags = re.search("serve (--from .*)", site.succeed("build", "--private", "--no-strict", "--into", "www"))[1]
+    site.succeed("build", "--private", *flags.split())
+    assert "jellyfin" in site.read("site/applications/index.html")
+
+
+def test_a_former_nodes_name_may_be_todays_software(site, lab):
+    lab.objects["nodes"] = [describe_object("uptime-kuma")]
+    preview()
+    lab.reinstall("second")
+    lab.objects["deployments"] = [describe_deployment("uptime-kuma")]
+    assert CLEAN in site.succeed("build")
+
+
+def test_ci_says_that_an_empty_cluster_replaces_the_site_and_uses_the_old_snapshots_names(site, lab):
+    way = _Way("gh-deploy in CI", site)
+    way.publish()
+    site.succeed("snapshot", "../snapshot.age")
+    lab.reinstall("second")
+    output = way.publish().output
+    assert "replaces the site of another cluster" in output
+    assert CLEAN not in output + way.publish().output
+    Path("../snapshot.age").rename("snapshot.age")
+    site.write("docs/index.md", TYPED)
+    assert judge_typed_name(way) == "stops"

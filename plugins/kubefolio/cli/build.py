@@ -32,7 +32,7 @@ from kubefolio.pipeline.publish.record import read_record, write_record
 from kubefolio.pipeline.publish.styles import allow_sources, allow_styles
 from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.pipeline.reading.losses import refuse_worse_site
-from kubefolio.pipeline.rules import judge_empty, list_blockers, qualify_scan
+from kubefolio.pipeline.rules import ONLINE_ALREADY, judge_empty, list_blockers, qualify_scan
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.rendering.look import has_our_look
@@ -187,6 +187,7 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         stays_online=not is_strict,
         accepts_loss=accepts_loss,
         readable_before=before.readable,
+        ids_before=before.cluster_ids,
         last_data=find_last_data(into) if into and not is_strict else None,
         served=into / "current/site" if into and before.is_public else None,
         nginx_allows=_read_chart_policy() if into else None,
@@ -222,5 +223,5 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
     if settings.edition == "private":
         return Finding("warning", f"{built}, with private data. Don't publish them.")
     if caveat := qualify_scan(content.edition, content.log.reported):
-        return Finding("ok", f"{built}. {caveat}")
+        return Finding("warning" if caveat == ONLINE_ALREADY else "ok", f"{built}. {caveat}")
     return Finding("ok", f"{built}, and found nothing private in them")

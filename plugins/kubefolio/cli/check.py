@@ -29,7 +29,7 @@ from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.facts.problems import failed_sources, name_cluster
+from kubefolio.facts.problems import failed_sources, is_failure, name_cluster
 from kubefolio.measures.applications import NOT_LISTED, explain_unknown
 from kubefolio.pipeline.edition import list_site_problems
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
@@ -108,6 +108,9 @@ def check_command(
         in_site = [each for each in in_site if each.level not in ("ok", "skipped")]
     findings += in_site
     findings += [each for each in in_text if not _is_listed(each, findings)]
+    caveat = qualify_scan(site.edition)
+    if caveat and not any(caveat in each.text for each in in_site):
+        findings.append(Finding("warning", caveat, "Pages"))
     ctx.exit(show(findings))
 
 
@@ -122,7 +125,9 @@ def _is_listed(finding: Finding, listed: Iterable[Finding]) -> bool:
 def _describe_sources(site: OwnSite) -> Iterator[Finding]:
     """Yield the warnings of reading. A source that gave nothing leaves the site unverified."""
     edition = site.edition
-    down = tuple(cluster for cluster in edition.clusters if failed_sources(cluster.facts))
+    down = tuple(
+        each for each in edition.clusters if failed_sources(each.facts) or is_failure(each.facts.deployments.value)
+    )
     unread = list_site_problems(replace(edition, clusters=down))
     for problem in site.problems:
         yield replace(problem, level="unverified") if problem.text in unread else problem

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import redirect_stdout
@@ -13,6 +14,7 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, parse_error, working
+from kubefolio.cli.terminal.packages import find_missing_here
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.core.errors import KubefolioError
 from kubefolio.core.files import write_whole
@@ -21,6 +23,9 @@ from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.own_pages.own_texts import read_own_words
 from kubefolio.pipeline.policy import STRICT, Policy
 from kubefolio.pipeline.rules import Problem, Severity
+
+_LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named|Could not find installed pluglet")
+"""How MkDocs, Python and mkdocs-macros say so."""
 
 
 class _Rehearsal(Content):
@@ -45,17 +50,19 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
     """Return what would stop a strict build, apart from its sources."""
     if not site.left_out.docs.is_dir():
         return []
+    if find_missing_here(site.settings.engine) or not _has_our_plugin():
+        return list(_scan_as_written(site, f"That needs {site.settings.engine}"))
     rehearsal = _Rehearsal(site)
-    errors = []
     try:
         # What a hook prints mustn't end up in our JSON.
         with TemporaryDirectory() as folder, working("Reading your pages"), redirect_stdout(sys.stderr):
             load_engine(site.settings.engine).build_site(CONFIG, Path(folder), rehearsal)
     except KubefolioError as error:
-        errors = str(error).splitlines()
-    if not rehearsal.results:
-        return list(_scan_markdown(site, "\n".join(errors)))
-    rehearsal.report(Problem(Severity.ERROR, line) for line in errors)
+        if _LACKS_PACKAGE.search(str(error)):
+            return list(_scan_as_written(site, str(error)))
+        if not rehearsal.results:  # a mistake in the settings
+            raise
+        rehearsal.report(Problem(Severity.ERROR, line) for line in str(error).splitlines())
 
     is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)
     findings = []
@@ -73,13 +80,20 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
     return findings
 
 
-def _scan_markdown(site: OwnSite, reason: str) -> Iterator[Finding]:
+def _has_our_plugin() -> bool:
+    return PLUGIN in list_plugins(read_config(CONFIG))
+
+
+def _scan_as_written(site: OwnSite, reason: str) -> Iterator[Finding]:
     """Scan the pages as they're written. pre-commit's environment, for one, lacks the site's other plugins."""
     if site.site.is_private:
         return
-    if PLUGIN in list_plugins(read_config(CONFIG)):
-        yield Finding("warning", f"can't be built here, so only their Markdown is scanned\n{reason}", "Pages")
-    pages = {file: text for file, _, text in read_own_words(CONFIG) if file.endswith(".md") and ".." not in file}
+    if _has_our_plugin():
+        yield Finding("warning", f"can't be built here, so they're only scanned as they're written\n{reason}", "Pages")
+    docs = site.left_out.docs
+    own = ((Path(file), text) for file, _, text in read_own_words(CONFIG))
+    # As .txt, since archives are unpacked already, and pictures only have their names.
+    pages = {f"{file.relative_to(docs)}.txt": text for file, text in own if file.is_relative_to(docs)}
     with TemporaryDirectory() as folder:
         for file, text in pages.items():
             write_whole(Path(folder, file), text.encode())

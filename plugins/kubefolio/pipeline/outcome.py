@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
 from kubefolio.pipeline.callbacks import Uncounted
@@ -30,6 +30,7 @@ def sum_up(content: Content) -> BuildRecord:
         warnings=sum(not isinstance(text, Uncounted) for text in content.log.list_warnings()),
         is_public=not content.site.is_private,
         is_site_starting=any(cluster.is_site_starting for cluster in clusters),
+        cluster_ids={cluster.name: cluster_of(cluster.facts) for cluster in clusters},
     )
 
 

@@ -37,6 +37,8 @@ class Policy:
     """The folder that the command writes the site to, if it names one."""
     is_gh_deploy: bool = False
     """MkDocs pushes the site as soon as it's built."""
+    ids_before: Mapping[str, str] = field(default_factory=dict)
+    """The ID of each cluster in the site that gets replaced."""
 
     @property
     def shows_last_data(self) -> bool:

@@ -8,6 +8,7 @@ import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 
 from kubefolio.core.programs import run
+from kubefolio.core.terminal import is_ci_job
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.policy import Policy
@@ -18,14 +19,24 @@ from kubefolio.pipeline.reading.losses import ACCEPT_LOSS
 def compare_with_branch(policy: Policy, config: MkDocsConfig) -> Policy:
     """Return the policy of a build that replaces the site in the remote's branch."""
     branch = f"refs/heads/{config.remote_branch}"
-    # CI has cloned one commit of another branch, and a laptop lacks what CI has deployed since.
+    if is_ci_job():  # past commits tell which files were private. In a complete clone, this does nothing
+        run("git", "fetch", "--no-tags", "--unshallow", "origin", run("git", "rev-parse", "HEAD"))
+    # CI has cloned another branch, and a laptop lacks what CI has deployed since.
     is_shallow = run("git", "rev-parse", "--is-shallow-repository") == "true"
     depth = ["--depth=1"] if is_shallow else []
     # The remote-tracking branch stays where it is, or MkDocs would push over someone else's commit without --force.
     run("git", "fetch", "--no-tags", "--refmap=", *depth, "--", config.remote_name, branch)
-    record = parse_record(run("git", "cat-file", "blob", f"FETCH_HEAD:{RECORD}").encode())
+    revisions = ("FETCH_HEAD", f"{config.remote_name}/{config.remote_branch}", branch)  # a failed fetch leaves none
+    texts = (run("git", "cat-file", "blob", f"{revision}:{RECORD}") for revision in revisions)
+    record = parse_record(next(filter(None, texts), "").encode())
     accepts_loss = os.environ.get(ACCEPT_LOSS, "").lower() in ("1", "true")
-    return replace(policy, is_gh_deploy=True, accepts_loss=accepts_loss, readable_before=record.readable)
+    return replace(
+        policy,
+        is_gh_deploy=True,
+        accepts_loss=accepts_loss,
+        readable_before=record.readable,
+        ids_before=record.cluster_ids,
+    )
 
 
 def leave_record(content: Content, site: Path) -> None:

@@ -28,6 +28,7 @@ class BuildRecord(msgspec.Struct, frozen=True):
     """The site's own files and folders that begin with a dot. The next build keeps all others."""
     is_site_starting: bool = False
     """Whether the build saw the site's own pods starting, so that another should follow soon."""
+    cluster_ids: dict[str, str] = {}
 
 
 def read_record(folder: Path) -> BuildRecord:

@@ -41,13 +41,14 @@ from kubefolio.pipeline.reading.losses import (
     lists_nothing,
 )
 from kubefolio.pipeline.reading.track_record import wants_track_record
-from kubefolio.pipeline.recording.history import advise_rebuilt
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
 _MAX_FILES = 8
 """For each of a site's clusters. Dumps with a date in their names would add a file each day."""
+_NO_ID = "unknown"
+"""Stands for a cluster whose namespaces could never be listed, once an empty one answers in its place."""
 
 
 def find_last_data(target: Path) -> Path:
@@ -174,8 +175,12 @@ class LastData:
     def _copy_if_needed(self, replaced: Path, facts: FactSet) -> None:
         """Keep a copy of a file that has more than these facts. No page shows it, but the scan has its names."""
         last = _read_outline(replaced)
-        if last and (lacking := list_lacking(facts, last)):
-            label = sha256(ascii(lacking).encode()).hexdigest()[:16]
+        if last is None:
+            return
+        if not cluster_of(last) and _has_own_workloads(last) and _is_empty(facts):
+            write_whole(self.locate(_NO_ID), replaced.read_bytes())
+        elif lacking := list_lacking(facts, last):
+            label = sha256(ascii(lacking).encode()).hexdigest()[:16]  # in place of the sources
             write_whole(self.locate(_read_id(replaced), label), replaced.read_bytes())
 
     def _list_unconfirmed(self, own_id: str) -> list[Path]:
@@ -188,20 +193,20 @@ class LastData:
 
     def describe_predecessor(self, facts: FactSet) -> str:
         """Return how to see the cluster that this one has replaced, unless the owner has confirmed the rebuild."""
-        cluster_id = cluster_of(facts)
-        if not cluster_id:
-            return ""
-        for file in self._list_unconfirmed(cluster_id):
+        for file in self._list_unconfirmed(cluster_of(facts)):
             last = _read_outline(file)
             if not last or not _has_own_workloads(last):
                 continue
+            chosen = f"--from {self._name} " if self._settings.cluster_names else ""
+            step = f"To see its private site: kubefolio serve {chosen}--from {shlex.quote(str(file))}"
+            if lists_nothing(facts):
+                return f"the only last data is from other sources, such as an older kubeconfig. {step}"
             former_id = _read_id(file)
+            is_other = bool(cluster_of(facts)) or former_id == _NO_ID
             # New certificates count as other sources, but so does a second cluster that runs beside this one.
-            if self.locate(former_id).exists() or _was_read_before(last, facts):
-                return (
-                    f"the last data is from another cluster. {advise_rebuilt(former_id)}. "
-                    f"To see its private site: kubefolio serve --from {shlex.quote(str(file))}"
-                )
+            if is_other and (self.locate(former_id).exists() or _was_read_before(last, facts)):
+                confirm = f'Once you have restored it, give the kubefolio plugin rebuilt_from: ["{former_id}"]'
+                return f"the last data is from another cluster. {confirm}. {step}"
         return ""
 
 
@@ -236,10 +241,14 @@ def _has_own_workloads(facts: FactSet) -> bool:
     return any(each.namespace != "kube-system" for each in (*seen(facts.deployments), *seen(facts.pods)))
 
 
+def _is_empty(facts: FactSet) -> bool:
+    return not isinstance(facts.deployments.value, Missing) and not _has_own_workloads(facts)
+
+
 def _was_read_before(last: FactSet, successor: FactSet) -> bool:
     """Return whether a cluster last answered before another one was installed."""
     read_at = last.namespaces.origin.observed_at
-    installed_at = next(namespace.created_at for namespace in seen(successor.namespaces) if namespace.cluster)
+    installed_at = next((namespace.created_at for namespace in seen(successor.namespaces) if namespace.cluster), None)
     return bool(read_at and installed_at and read_at <= installed_at)
 
 

@@ -14,7 +14,7 @@ from kubefolio.facts.base import UNREAD, Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.pipeline.edition import Edition, list_scan_names
-from kubefolio.pipeline.reading.losses import find_shortfall, list_lacking
+from kubefolio.pipeline.reading.losses import find_shortfall, is_other_cluster, list_lacking
 from kubefolio.pipeline.reading.snapshots import Snapshot, open_snapshot
 from kubefolio.pipeline.stated.statements import add_statements
 
@@ -39,9 +39,12 @@ def open_for_names(facts: FactSet, settings: Settings, config_file: Path) -> Sna
     file = Path(settings.snapshot or "")
     if not (is_encrypted(file) or settings.cluster_names):
         file = config_file.with_name(ENCRYPTED_FILE)
-    if is_encrypted(file) and not _has_all_names(facts, [facts] if facts.edition == "private" else []):
+    if is_encrypted(file):
         with suppress(KubefolioError):  # there's none, or no key for it
-            return open_snapshot(file, settings.aliases)
+            snapshot = open_snapshot(file, settings.aliases)
+            has_own = facts.edition == "private" and _has_all_names(facts, [facts])
+            if is_other_cluster(snapshot.facts, facts) or not has_own:
+                return snapshot
     return None
 
 
@@ -56,12 +59,14 @@ def add_scan_names(
     for snapshot in (*(snapshot for own in clusters for snapshot in own), *remembered):
         if snapshot.names:
             edition = edition.add_names(snapshot.names)
+            edition = replace(edition, remembered_ids=edition.remembered_ids | {cluster_of(snapshot.facts)})
     has_all = True
     has_any = bool(remembered)
     for own in clusters:
         facts = own[0].facts
         same = [snapshot for snapshot in remembered if cluster_of(snapshot.facts) == cluster_of(facts)]
-        named = [each.facts for each in (*own, *same) if each.names or each.facts.edition == "private"]
+        same += (snapshot for snapshot in own if not is_other_cluster(snapshot.facts, facts))
+        named = [each.facts for each in same if each.names or each.facts.edition == "private"]
         has_all &= _has_all_names(facts, named)
         has_any |= any(not isinstance(reading.value, Missing) for each in named for _, reading in readings(each))
     if has_all:

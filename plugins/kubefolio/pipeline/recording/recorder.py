@@ -10,7 +10,7 @@ from pathlib import Path
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SnapshotError
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.facts.past.history_parts import select_public
@@ -79,7 +79,8 @@ class Recorder:
         had_history = bool(past)
         last_states = past[-2:]
         if is_other_history(past, facts, settings.rebuilt_from):
-            self.warn(Fault(describe_other_history(path, past[-1].cluster)))
+            if cluster.is_live or cluster_of(facts) not in settings.rebuilt_from:  # else the owner is looking back
+                self.warn(Fault(describe_other_history(path, past[-1].cluster)))
             past = NO_HISTORY
         elif records and cluster.is_live and not cluster.is_site_starting:
             has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
