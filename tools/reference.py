@@ -81,7 +81,7 @@ def list_commands() -> Iterator[str]:
 
 def _list_options(context: click.Context) -> Iterator[str]:
     for option in context.command.params:
-        if isinstance(option, click.Option):
+        if isinstance(option, click.Option) and not option.hidden:
             name, meaning = option.get_help_record(context) or ("", "")
             yield row(f"`{name}`", meaning)
 

@@ -9,6 +9,7 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from fnmatch import fnmatchcase
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -40,7 +41,7 @@ _INCLUDE = re.compile(
 """A snippet, an include of Jinja or of a plugin, or a block with a snippet on each line."""
 _WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
 """Some languages put no space before or after a file's name."""
-_COMPUTED_NAME = re.compile(r"([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
+_COMPUTED_NAME = re.compile(r"(?<![\w.-])([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
 """As `step{{ number }}.png`. Without a start, the rest of the name must be elsewhere in the page."""
 _PATTERN_SIGN = re.compile(r"[*?[(]")
 _ALTERNATIVES = re.compile(r"\{([^{}]*,[^{}]*)\}|@\(([^()]*)\)")
@@ -87,7 +88,7 @@ class FileUses:
 
     def find_included(self, text: str, source: str) -> Iterator[str]:
         """Yield the files that the text of a source includes."""
-        for include in _INCLUDE.finditer(text):
+        for include in _list_includes(text):
             option = _EXCLUDE.match(text, include.end())
             excluded = self._locate([option[1]] if option else [], source)
             yield from set(self._locate("".join(include.groups("")).splitlines(), source)).difference(excluded)
@@ -140,6 +141,12 @@ class FileUses:
             for files in self._by_last_word.values():
                 fitting = ((name, path) for name, path in files if fnmatchcase(name, f"{start}*{end}"))
                 yield from (path for name, path in fitting if start or name.removesuffix(end) in text)
+
+
+@lru_cache(maxsize=4096)
+def _list_includes(text: str) -> tuple[re.Match[str], ...]:
+    """Return the includes in a text. A build asks many times."""
+    return tuple(_INCLUDE.finditer(text))
 
 
 def _fold(name: str) -> str:

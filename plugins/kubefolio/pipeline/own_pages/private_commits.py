@@ -3,10 +3,10 @@
 import posixpath
 import re
 import tomllib
-from collections.abc import Iterator
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
 from kubefolio.config.mkdocs_yml import list_config_files, list_inherited, parse_config
 from kubefolio.core.errors import SettingsError, SourceError
@@ -16,11 +16,13 @@ from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden, na
 from kubefolio.pipeline.own_pages.private import PrivateFiles, list_beside
 from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns
-from kubefolio.pipeline.own_pages.private_trail import DocsState
+from kubefolio.pipeline.own_pages.private_trail import DocsState, Exposure, ReadBlob, Trail
 from kubefolio.sources.gitops.files import git
 
-_ENTRY = re.compile(r":\d+ (?P<mode>\d+) \w+ (?P<blob>\w+) \w\0(?P<path>[^\0]+)\0|(?P<commit>\w+)\0")
-"""A changed file or a commit in `git log --raw -z`."""
+_LOG = ("log", "--reverse", "--topo-order", "--parents", "--format=%H %P", "--diff-merges=first-parent")
+_RAW = ("--raw", "--no-renames", "--no-abbrev", "-z")
+_ENTRY = re.compile(r":\d+ (?P<mode>\d+) \w+ (?P<blob>\w+) \w\0(?P<path>[^\0]+)\0|(?P<commits>[\w ]+)\0")
+"""A changed file, or a commit with its parents, in `git log --raw -z`."""
 _KEY = re.compile(r"private\W{0,3}:")
 
 
@@ -29,6 +31,14 @@ def read_git(folder: Path, *arguments: str) -> str:
     with suppress(SourceError):
         return git.run(folder, arguments).decode(errors="replace").strip()
     return ""
+
+
+class _End(NamedTuple):
+    """What the children of a commit start from."""
+
+    tree: dict[str, str]
+    state: DocsState
+    exposed: dict[str, Exposure]
 
 
 class CommitReader:
@@ -42,49 +52,52 @@ class CommitReader:
         self._prefix = read_git(files.docs, "rev-parse", "--show-prefix")
         configs = map(Path.resolve, {config_file, *list_config_files(config_file.parent), *list_inherited(config_file)})
         paths = [file.relative_to(top).as_posix() for file in configs if file.is_relative_to(top)]
-        self._options = dict.fromkeys(sorted(paths), "")
-        """The value of `private_docs` in each configuration."""
-        options = ("--reverse", "--topo-order", "-m", "--raw", "--no-renames", "--no-abbrev", "-z", "--format=%H")
-        log = git.run(top, ["log", *options, "--", self._prefix or ".", *paths]).decode(errors="replace")
+        self._configs = sorted(paths)
+        log = git.run(top, [*_LOG, *_RAW, "--", self._prefix or ".", *paths]).decode(errors="replace")
         self._changes: dict[str, dict[str, str]] = {}
+        self._parents: dict[str, list[str]] = {}
         for entry in _ENTRY.finditer(log):
-            if entry["commit"]:
-                changed = self._changes.setdefault(entry["commit"], {})
+            if entry["commits"]:
+                commit, *parents = entry["commits"].split()
+                self._parents[commit] = parents
+                changed = self._changes.setdefault(commit, {})
             else:  # it has no blob if it's deleted, a symbolic link or a submodule
                 changed[entry["path"]] = entry["blob"] if entry["mode"].startswith("100") else ""
         self._ever = {path.removeprefix(self._prefix) for each in self._changes.values() for path in each}
         self._originals = {path: name_original(path) for path in self._ever if name_original(path) != path}
         assets = (path for path in self._ever if not path.endswith(PAGE_SUFFIXES))
         self._uses = FileUses(config_file.parent, files.docs, files.config, assets)
+        self._find_mark = cache(self._read_mark)
+        self._find_option = cache(self._read_option)
         self._match = cache(self._match_patterns)
         self._list_used = cache(self._read_used)
 
-    def list_states(self) -> Iterator[DocsState]:
-        """Yield docs/ at each commit, the oldest first."""
-        blobs: dict[str, str] = {}
-        marks: dict[str, bool] = {}
+    def follow(self, read: ReadBlob) -> Trail:
+        """Return the trail through all commits. Each is compared with its first parent, also on a branch."""
+        trail = Trail()
+        ends: dict[str, _End] = {}
+        last_children = {parent: commit for commit, parents in self._parents.items() for parent in parents}
         for commit, changes in self._changes.items():
-            blobs = dict(blobs)
-            for file, blob in changes.items():
-                if file in self._options:
-                    self._options[file] = self._read_option(file, blob)
-                    continue
-                path = file.removeprefix(self._prefix)
-                blobs.pop(path, None)
-                marks.pop(path, None)
-                if blob:
-                    blobs[path] = blob
-                    if (mark := self._read_mark(path, blob)) is not None:
-                        marks[path] = mark
-            yield self._describe(blobs, marks, commit)
+            parents = [ends[parent] for parent in self._parents[commit] if parent in ends]
+            first = parents[0] if parents else _End({}, DocsState(), {})
+            tree = {file: blob for file, blob in (first.tree | changes).items() if blob}
+            trail.state = first.state
+            trail.exposed = {path: exposure for parent in parents for path, exposure in parent.exposed.items()}
+            trail.advance(self._describe(tree, commit), read)
+            ends = {parent: end for parent, end in ends.items() if last_children.get(parent) != commit}
+            ends[commit] = _End(tree, trail.state, trail.exposed)
+        return trail
 
-    def _describe(self, blobs: dict[str, str], marks: dict[str, bool], commit: str) -> DocsState:
+    def _describe(self, tree: dict[str, str], commit: str) -> DocsState:
+        blobs = {file.removeprefix(self._prefix): blob for file, blob in tree.items() if file not in self._configs}
+        marks = {path: mark for path, blob in blobs.items() if (mark := self._find_mark(path, blob)) is not None}
+        patterns = "\n".join(self._find_option(file, tree[file]) for file in self._configs if file in tree)
         marked: dict[str, bool] = {}
         for meta in sorted((path for path in marks if not path.endswith(PAGE_SUFFIXES)), key=len):  # the nearest wins
             folder = meta.removesuffix(self._files.meta_name)
             marked |= {path: marks[meta] for path in blobs if path.startswith(folder)}
         marked |= marks
-        marked |= dict.fromkeys(self._match("\n".join(self._options.values())) & blobs.keys(), True)
+        marked |= dict.fromkeys(self._match(patterns) & blobs.keys(), True)
         for translation, original in self._originals.items():
             if translation in blobs and original in marked:
                 marked.setdefault(translation, marked[original])
@@ -112,13 +125,13 @@ class CommitReader:
         return None
 
     def _read_option(self, file: str, blob: str) -> str:
-        text = self._read(blob) if blob else ""
+        text = self._read(blob)
         if OPTION not in text:
             return ""
         try:
             config = tomllib.loads(text) if file.endswith(".toml") else parse_config(text)
         except (TextError, tomllib.TOMLDecodeError):  # that commit couldn't be built
-            return self._options[file]
+            return ""
         return "\n".join(find_values(config, OPTION))
 
     def _match_patterns(self, text: str) -> set[str]:

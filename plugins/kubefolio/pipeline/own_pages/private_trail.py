@@ -21,7 +21,7 @@ from kubefolio.sources.gitops.files import git
 
 _EMPTY = ("e69de29bb2d1", "473a0f4c3be8")
 """How the ID of an empty blob begins, with SHA-1 and SHA-256."""
-_CHUNK = re.compile(rb"[^\r\n]{1,64}")
+_CHUNK = r"[^\r\n]{1,64}"
 """What Git compares: lines, and long ones in parts."""
 ReadBlob = Callable[[str], str]
 """Returns the result of `scramble` for a blob's ID."""
@@ -60,6 +60,10 @@ class Trail(msgspec.Struct):
     """The paths that were private for a better reason than lying beside a page."""
     exposed: dict[str, Exposure] = {}
     """The files that are neither private any more, nor published by the owner."""
+    deleted: set[str] = set()
+    """The blobs of the private files that went last. `git commit -a` takes only that half of a move."""
+    overwritten: dict[str, str] = {}
+    """The blob that a public file had before it got private content. Going back to it undoes that."""
 
     def advance(self, now: DocsState, read: ReadBlob) -> None:
         """Go on to the next state."""
@@ -68,6 +72,10 @@ class Trail(msgspec.Struct):
         if not (self.by_path or now.private):
             return
         public = {blob for path, blob in before.blobs.items() if path not in self.by_path or path in before.published}
+        for path, _ in self.overwritten.items() & now.blobs.items():
+            del self.overwritten[path]
+            if self.by_path[path] != path:
+                del self.by_path[path]
         self.by_path |= {path: path for path in now.private}
         self.used |= now.private - now.beside
         for path in self.by_path.keys() & now.blobs.keys() - now.published:
@@ -75,6 +83,8 @@ class Trail(msgspec.Struct):
         gone = before.blobs.keys() - now.blobs.keys()
         if before.blobs:  # in the first state, nothing tells which of two files is the copy
             self._follow_content(before, gone, public, read)
+        lost = {before.blobs[path] for path in gone & before.private if is_text(path)}.difference(now.blobs.values())
+        self.deleted = lost or self.deleted
 
         unmarked_folders = tuple(f"{posixpath.dirname(path)}/" for path in gone if is_hidden(path))
         earlier = self.exposed
@@ -90,17 +100,20 @@ class Trail(msgspec.Struct):
         # Only a move puts a file in the place of another.
         may_replace = not gone.isdisjoint(self.by_path)
         new = {blob for path, blob in changed.items() if is_text(path) and (may_replace or path not in before.blobs)}
-        old = {blob for path, blob in before.blobs.items() if is_text(path)} if new else set()
-        # Few files resemble a private one, and only for those does it matter whether a public one is closer.
-        sources = _ask_for_sources(old, _ask_for_sources(old - public, new, read), read)
+        private = [(path, blobs[path]) for path in self.state.private]
+        old = {blob for path, blob in (*before.blobs.items(), *private) if new and is_text(path)} | self.deleted
+        sources = _ask_for_sources(old, _select_suspects(old - public, new, read), read)
         for path, blob in changed.items():
             source = blob if blob in self.by_blob else sources.get(blob, "")
             origin = self.by_blob.get(source)
             if not origin or source in public or source.startswith(_EMPTY):
                 continue
-            if origin.endswith(PAGE_SUFFIXES) or not path.endswith(PAGE_SUFFIXES):  # a page may quote a script
+            quotes_a_script = path.endswith(PAGE_SUFFIXES) and not origin.endswith(PAGE_SUFFIXES) and origin in blobs
+            if source == blob or not quotes_a_script:
                 self.by_path[path] = origin
                 self.by_blob[blob] = origin
+                if path in before.blobs:
+                    self.overwritten[path] = before.blobs[path]
 
 
 def is_text(path: str) -> bool:
@@ -110,11 +123,18 @@ def is_text(path: str) -> bool:
 
 
 def scramble(content: bytes) -> str:
-    """Return a text that Git finds as similar to others as this one, but that nobody can read in the cache."""
+    """Return a text that Git finds as similar to others as this one, with a hash in place of each line."""
     if b"\0" in content or not content.strip():
         return ""
-    hashed = _CHUNK.sub(lambda chunk: shake_128(chunk[0]).hexdigest(32)[: len(chunk[0])].encode(), content)
+    hashed = re.sub(_CHUNK.encode(), lambda chunk: shake_128(chunk[0]).hexdigest(32)[: len(chunk[0])].encode(), content)
     return hashed.decode().replace("\r", "").rstrip() + "\n"  # older Gits skip a last line without its end
+
+
+def _select_suspects(private: Collection[str], new: Collection[str], read: ReadBlob) -> list[str]:
+    """Return the new blobs of which at most half is in no private one. Git finds no other copy, and asking is slow."""
+    known = {chunk for blob in private if new for chunk in re.findall(_CHUNK, read(blob))}
+    unknown = {blob: sum(len(each) for each in re.findall(_CHUNK, read(blob)) if each not in known) for blob in new}
+    return [blob for blob, size in unknown.items() if known and 2 * size <= len(read(blob))]
 
 
 def _ask_for_sources(old: Collection[str], new: Collection[str], read: ReadBlob) -> dict[str, str]:
