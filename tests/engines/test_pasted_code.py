@@ -216,13 +216,15 @@ def test_a_comment_stays_out_whatever_is_pasted_beside_it(place, pasted):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
-def test_a_strict_build_names_the_first_tag_of_a_page_that_may_be_meant_either_way(tmp_path, engine):
+def test_a_strict_build_names_each_block_that_may_be_meant_either_way(tmp_path, engine):
     doubtful = ["{{ port | default(80) }}", "{{ 1 + 1 }}", "{% if a is defined %}b{% endif %} {{ .c }}", "{# a #}"]
     clear = ["{{ .Values.a }} {{ item }} ${{ false }} ${#a}", "{{ size | default(1) }}", "{% raw %}{# a #}{% endraw %}"]
+    doubtful.append("${{ size }} ${{ matrix.os }}")
+    clear.append('{{ "{{" }} a {{ "}}" }}')
     site = SmallSite(tmp_path, engine)
     site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
     for number, code in enumerate((*doubtful, *clear)):
         site.write(f"docs/{number}.md", "---\nsize: 2\n---\n\n# A\n" + f"\n```\n{code}\n```\n" * 2)
-    named = re.findall(r"(\S+): this code may be", site.succeed("build"))
+    named = re.findall(r"(\S+): this code may be.*at line 12", site.succeed("build"))
     assert sorted(named) == [f"docs/{number}.md:8" for number in range(len(doubtful))]

@@ -1,6 +1,7 @@
 """Which versions of charts and images differ from those in Git."""
 
 import pytest
+from msgspec import structs
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
@@ -75,6 +76,8 @@ def test_argo_cd_does_not_vouch_for_a_finished_rollout_that_it_has_not_seen(list
 
 def test_no_controller_is_only_said_after_a_complete_look():
     facts = read_objects([workload()])
+    assert applications(facts)[0].git_verdict == NotKnown(facts.declared_applications.value)
+    facts = structs.replace(facts, declared_applications=structs.replace(facts.declared_applications, value=()))
     assert applications(facts)[0].git_verdict == NO_CONTROLLER
     forbidden = without(facts, "argocd_applications")
     assert applications(forbidden)[0].git_verdict == NotKnown(forbidden.argocd_applications.value)

@@ -34,6 +34,7 @@ from kubefolio.measures.applications import NOT_LISTED, explain_unknown
 from kubefolio.pipeline.edition import list_site_problems
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.written import read_pages
+from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER, qualify_scan
 from kubefolio.privacy.decoding import list_pages
@@ -238,6 +239,9 @@ def _scan(site: OwnSite, folder: Path) -> Iterator[Finding]:
         return
     if site.settings.edition == "private":
         yield Finding("skipped", f"{folder} isn't scanned: it has private data on purpose", "Site")
+        return
+    if leftover := describe_private_leftover(folder):
+        yield Finding("error", leftover, "Site", next="kubefolio build")
         return
     pages = [re.sub(r"\.md$", ".html", path) for path in site.list_paths(folder)]
     is_ours = PLUGIN in list_plugins(read_config(CONFIG)) or any((folder / page).exists() for page in pages)

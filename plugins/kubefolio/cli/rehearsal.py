@@ -20,6 +20,7 @@ from kubefolio.core.errors import KubefolioError
 from kubefolio.core.files import write_whole
 from kubefolio.facts.problems import failed_sources
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.own_pages.macros import EITHER_WAY
 from kubefolio.pipeline.own_pages.own_texts import read_own_words
 from kubefolio.pipeline.policy import STRICT, Policy
 from kubefolio.pipeline.rules import Problem, Severity
@@ -70,7 +71,9 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
         finding = replace(parse_error(problem.text), area="Pages")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
-        elif problem.text.startswith("[git-"):  # Git's plugins warn of a page until it's committed, so also in a hook
+        elif (
+            problem.text.startswith("[git-") or EITHER_WAY in problem.text
+        ):  # Git's plugins warn of a page until it's committed, so also in a hook
             findings.append(replace(finding, level="warning"))
         elif problem.stops(STRICT):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))

@@ -43,8 +43,8 @@ class DocsState(msgspec.Struct):
 class Exposure(msgspec.Struct):
     """How a file stopped being private."""
 
-    after: str
-    """The commit before that; empty if it isn't committed."""
+    commit: str
+    """Empty if it isn't committed."""
     was_moved: bool
     """Whether it left its place, or its folder lost its `.meta.yml`."""
 
@@ -91,7 +91,7 @@ class Trail(msgspec.Struct):
         self.exposed = {}
         for path in self.by_path.keys() & now.blobs.keys() - now.private - now.published:
             was_moved = self.by_path[path] not in now.blobs or path.startswith(unmarked_folders)
-            self.exposed[path] = earlier.get(path) or Exposure(before.commit if now.commit else "", was_moved)
+            self.exposed[path] = earlier.get(path) or Exposure(now.commit, was_moved)
 
     def _follow_content(self, before: DocsState, gone: set[str], public: set[str], read: ReadBlob) -> None:
         """Add the files that have got a private one's content. What a public file had as well is no secret."""

@@ -10,7 +10,8 @@ may hide private text: conditions, loops and assignments. They run, unless Jinja
 which is the tags of one block that are no macros. A branch of a macro is a section of its own, as Jinja may never reach
 it. Comments, `raw` and `{% if false %}` always run.
 
-A tag that's no macro, but that Jinja can run, may be meant either way. The build names the first one of a page.
+A tag that's no macro, but that Jinja can run, may be meant either way. So may a macro among pasted tags.
+The build names their lines.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
-from itertools import islice, pairwise
+from itertools import pairwise
 from typing import NamedTuple
 
 from jinja2 import Environment, StrictUndefined, Template, TemplateError, Undefined, meta, nodes, pass_context
@@ -40,8 +41,10 @@ _BUILT_IN |= {"plugin", *DEFAULT_NAMESPACE}
 _USE = re.compile(r"""(?<![\w.$])(?P<name>\w+)(?:(?P<call>\()|(?:\.|\[["']?)(?P<field>\w+))|"[^"]*"|'[^']*'""")
 """A name that's called or has a field. Strings are matched to skip them."""
 _OUR_LINK = re.compile(r'<a (?:class="kf-fact"|href="claim:).*?</a>')
+_ESCAPE = re.compile(r"""\W\W-? *(?:"[^"]*"|'[^']*') *-?\W\W""")
+"""Jinja's own way to print its delimiters, as `{{ "{{" }}`."""
 DOUBT_MACRO = "kubefolio_doubt"
-"""The function that gets a page's text, and the position of a tag that may be meant either way."""
+"""The function that gets a page's text, and the positions of the tags that may be meant either way."""
 _JUDGED = "<judged>"
 """The name of a template whose code needs no second look."""
 
@@ -128,14 +131,30 @@ class PastedCode(Extension):
         variables = context.get_all()
         as_typed, foreign = self._find_typed(groups, variables)
         typed |= as_typed
-        doubtful = (group[0] for group in foreign if group[0] not in typed or self._could_run(group, variables))
-        first = min((tag.start for tag in (*comments, *islice(doubtful, 1))), default=None)
-        if first is not None and DOUBT_MACRO in variables:
-            variables[DOUBT_MACRO](source, first)
+        doubtful = {*comments, *self._list_doubtful(groups, foreign, as_typed, variables)}
+        if doubtful and DOUBT_MACRO in variables:
+            first_of_block = {tag.code_end: tag.start for tag in reversed(tags) if tag in doubtful}
+            variables[DOUBT_MACRO](source, sorted(first_of_block.values()))
         for tag in reversed(tags):
             new = self._start.sub(self._quote, tag.text) if tag in typed else self._print_plainly(tag)
             source = source[: tag.start] + new + source[tag.start + len(tag.text) :]
         return env.template_class.from_code(env, env.compile(source, _JUDGED, filename), env.make_globals(None))
+
+    def _list_doubtful(
+        self, groups: list[list[_Tag]], foreign: set[_Tag], typed: set[_Tag], variables: Mapping[str, object]
+    ) -> Iterator[_Tag]:
+        """Yield the first tag of each group that may be meant either way."""
+        pasted_blocks = {tag.code_end for tag in typed}
+        for group in groups:
+            first = group[0]
+            if first in typed:
+                is_doubtful = self._could_run(group, variables)
+            elif first in foreign:
+                is_doubtful = not _ESCAPE.fullmatch(first.text)
+            else:  # another program's variable may have the name of one of the page's
+                is_doubtful = first.code_end in pasted_blocks and not uses_our_names(first.text)
+            if is_doubtful:
+                yield first
 
     def _could_run(self, group: list[_Tag], variables: Mapping[str, object]) -> bool:
         """Return whether some tags allow for a name that the page lacks, as with `default` or `is defined`."""
@@ -226,11 +245,8 @@ class PastedCode(Extension):
                     stack.append(groups[-1])
         return groups
 
-    def _find_typed(
-        self, groups: list[list[_Tag]], variables: Mapping[str, object]
-    ) -> tuple[set[_Tag], list[list[_Tag]]]:
-        """Return the tags that are shown as typed, and all groups that are no macros."""
-        foreign = []
+    def _find_typed(self, groups: list[list[_Tag]], variables: Mapping[str, object]) -> tuple[set[_Tag], set[_Tag]]:
+        """Return the tags that are shown as typed, and all that are no macros."""
         typed = set[_Tag]()
         sections = defaultdict[_Section, list[_Tag]](list)
         branches: list[tuple[_Tag, _Tag]] = []
@@ -251,7 +267,6 @@ class PastedCode(Extension):
                 own_section = _Section(first.code_end, group[-1].code_end, max(around, default=0))
                 section = next(filter(None, local.values()), own_section)
                 sections[section] += group
-                foreign.append(group)
                 if not tree or self._is_foreign_value(first, tree, names, variables):
                     typed.update(group)
             if tree:
@@ -260,7 +275,7 @@ class PastedCode(Extension):
         for tags in sections.values():
             if not typed.issuperset(tags) and self._fails(tags, variables):
                 typed.update(tags)
-        return typed, foreign
+        return typed, set[_Tag]().union(*sections.values())
 
     def _find_assigners(
         self,
