@@ -28,6 +28,7 @@ def build_node(node: Node, cluster: Cluster) -> Obj:
             "labels": _labels(node, cluster),
             "annotations": {
                 "extensions.talos.dev/iscsi-tools": "v0.2.0",
+                "extensions.talos.dev/schematic": "5f1c0d9a7b3e48c2a6d4f08e91b7c3a52e6d8f40b1a9c7e35d2f6b8a04c1e97d",
                 "networking.talos.dev/self-ips": node.address,
             },
         },

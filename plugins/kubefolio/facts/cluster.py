@@ -93,6 +93,8 @@ class Node(msgspec.Struct, frozen=True):
     """Whether it only stands for capacity elsewhere, as that of virtual-kubelet does; False in older snapshots."""
     gpus: Public[int] = 0
     """The number of physical cards; 0 unless NVIDIA's labels state it. `devices` may count shares of them."""
+    extensions: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+    """Name and version of each of Talos' system extensions. `schematic` has the Image Factory's ID."""
 
     @property
     def is_down(self) -> bool:

@@ -29,7 +29,7 @@ from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, label, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address, locate_snapshot, read_store
+from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, locate_snapshot, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Manifest, Reference
 
 TOOL = "CloudNativePG"
@@ -58,10 +58,20 @@ class PluginWire(Wire):
     parameters: ParametersWire | None = None
 
 
+class _SecretKeyWire(Wire):
+    name: str = ""
+
+
+_Credentials = dict[str, _SecretKeyWire | bool | None] | None
+
+
 class BarmanWire(Wire):
     destination_path: str = ""
     endpoint_url: str = msgspec.field(name="endpointURL", default="")
     server_name: str = ""
+    s3_credentials: _Credentials = None
+    azure_credentials: _Credentials = None
+    google_credentials: _Credentials = None
 
 
 class WindowWire(Wire):
@@ -69,6 +79,7 @@ class WindowWire(Wire):
     last_failed_backup_time: str | None = None
     misspelt_success: str | None = msgspec.field(name="lastSuccussfulBackupTime", default=None)
     """Early releases of the plugin write this."""
+    first_recoverability_point: str | None = None
 
 
 Ways = dict[str, msgspec.Raw]
@@ -106,7 +117,11 @@ def _locate_store(barman: BarmanWire | None) -> Destination:
 
 def _read_barman(barman: BarmanWire | None, cluster: str | None = "") -> Store | None:
     """Return the folder of a Cluster's server; without one, the folder of all servers."""
-    return read_store(barman.destination_path, barman.endpoint_url, barman.server_name or cluster) if barman else None
+    if barman is None:
+        return None
+    credentials = barman.s3_credentials or barman.azure_credentials or barman.google_credentials or {}
+    secrets = (key.name for key in credentials.values() if isinstance(key, _SecretKeyWire))
+    return add_logins(read_store(barman.destination_path, barman.endpoint_url, barman.server_name or cluster), secrets)
 
 
 def _read_windows(windows: dict[str, WindowWire] | None) -> tuple[RecoveryWindow, ...]:
@@ -115,6 +130,7 @@ def _read_windows(windows: dict[str, WindowWire] | None) -> tuple[RecoveryWindow
             server=Text(server),
             completed_at=parse_moment(window.last_successful_backup_time or window.misspelt_success),
             failed_at=parse_moment(window.last_failed_backup_time),
+            recoverable_since=parse_moment(window.first_recoverability_point),
         )
         for server, window in (windows or {}).items()
     )
@@ -206,10 +222,32 @@ class _History:
         store = self._stores.get((database.namespace, str(database.object_store)))
         return store.destination if store else agree_on([database.destination])
 
+    def _find_window(self, database: Database) -> RecoveryWindow | None:
+        store = self._stores.get((database.namespace, str(database.object_store)))
+        windows = store.windows if store else ()
+        return next((window for window in windows if window.server == (database.server or database.name)), None)
+
+    def _has_moved_to_plugin(self, database: Database) -> bool:
+        window = self._find_window(database)
+        runs = self._runs[database.namespace, database.name]
+        has_run = any(run.method == "plugin" and run.phase == "completed" for run in runs)
+        return bool(database.object_store and (has_run or (window and window.completed_at)))
+
+    def find_first_point(self, database: Database) -> datetime | None:
+        """Return the earliest time to which a database can be restored."""
+        if self._has_moved_to_plugin(database):
+            window = self._find_window(database)
+            return window.recoverable_since if window else None
+        return database.recoverable_since if isinstance(database.recoverable_since, datetime) else None
+
     def of(self, database: Database) -> Iterator[_Attempt]:
         store = self._stores.get((database.namespace, str(database.object_store)))
         built_in = agree_on([database.destination])
-        yield from _read_status(database, built_in)
+        runs = self._runs[database.namespace, database.name]
+        if self._has_moved_to_plugin(database):  # nothing updates the status, or removes the built-in Backups
+            runs = [run for run in runs if run.method in ("plugin", "volumeSnapshot")]
+        else:
+            yield from _read_status(database, built_in)
         server = str(database.server or database.name)
         folder = _add_server(store.store, server) if store and store.store else None
         if store:
@@ -218,7 +256,7 @@ class _History:
             "plugin": store.destination if store else "unknown",
             "volumeSnapshot": "snapshot",
         }
-        for run in self._runs[database.namespace, database.name]:
+        for run in runs:
             time = run.completed_at or run.created_at
             if time and run.phase == "completed":
                 place = folder if run.method == "plugin" else run.store
@@ -302,6 +340,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         gap = find_gap(facts.database_backup_runs, facts.object_stores, namespace=claim.namespace)
         if gap and (database.archives or gap.cause != "not-recorded"):
             yield BackupDoubt(gap, claim.namespace, claim.name)
+        crons = _list_crons(facts, database)
+        first_point = history.find_first_point(database)
         for attempt in history.of(database):
             destination = attempt.destination
             if destination == "snapshot":
@@ -309,14 +349,12 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     yield BackupDoubt(gap, claim.namespace, claim.name)
                     continue
                 destination = locate_snapshot(drivers.get(claim.volume, ""))
-            if destination and database.created_at and attempt.at < database.created_at:
-                yield BackupDoubt(_OLDER, claim.namespace, claim.name)
-            elif destination:
+            if destination:
                 is_with_archive = destination == history.locate_archive(database)
                 replays_until = _find_archive_end(facts, database, attempt.at) if is_with_archive else None
                 archiving = database.wal_archiving if is_with_archive and database.ready else None
                 is_archiving = archiving and archiving.works and archiving.timeout_s
-                yield BackupCopy(
+                copy = BackupCopy(
                     by=f"{TOOL} {database.name}",
                     last=attempt.at,
                     tool=TOOL,
@@ -329,7 +367,18 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
                     store=attempt.store,
                     is_snapshot=attempt.destination == "snapshot",
+                    crons=crons,
+                    recoverable_since=first_point if is_with_archive else None,
                 )
+                is_older = database.created_at and attempt.at < database.created_at
+                yield BackupDoubt(_OLDER, claim.namespace, claim.name, copy) if is_older else copy
+
+
+def _list_crons(facts: FactSet, database: Database) -> tuple[str, ...] | None:
+    if facts.database_backups.gap(database.namespace):
+        return None
+    schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
+    return tuple(each.cron for each in schedules if each.database == database.name)
 
 
 def _find_archive_end(facts: FactSet, database: Database, backed_up_at: datetime) -> datetime | None:

@@ -15,7 +15,13 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import DiskRoom, LonghornJob, LonghornVolume
 from kubefolio.facts.values import Body, dotted, mapping
-from kubefolio.integrations.longhorn_placement import SETTINGS, list_volume_places, list_volume_releases
+from kubefolio.integrations.longhorn_placement import (
+    DRIVER,
+    SETTINGS,
+    index_volumes,
+    list_volume_places,
+    list_volume_releases,
+)
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import DEFAULT_CLASS, KnownChart, Release
 from kubefolio.integrations.shared.common import (
@@ -29,7 +35,13 @@ from kubefolio.integrations.shared.common import (
     moment,
 )
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address, mask_credentials, read_store
+from kubefolio.integrations.shared.destinations import (
+    add_logins,
+    agree_on,
+    locate_address,
+    mask_credentials,
+    read_store,
+)
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
 from kubefolio.integrations.shared.schedules import Schedule, keep_for
 
@@ -38,6 +50,7 @@ DEFAULT_GROUP = "default"
 COPIES = frozenset({"backup", "backup-force-create"})
 """Tasks of recurring jobs that copy data to a backup target; snapshots stay on the same disks."""
 UNAVAILABLE = Missing("Longhorn can't reach its backup target", "not-reported")
+_NO_HANDLE = Missing("it isn't known which of Longhorn's volumes it uses", "not-reported")
 _JOB = "recurring-job.longhorn.io"
 _GROUP = "recurring-job-group.longhorn.io"
 _ON_LONGHORN = Trait("longhorn-volume")
@@ -97,21 +110,22 @@ def total(field: str) -> Conversion:
 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
-    """Yield the last backup of each claim, if its backup target is available."""
+    """Yield the last backup of each claim. It only counts while its backup target is available."""
     all_targets = seen(facts.longhorn_backup_targets)
-    volumes = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
+    volumes = index_volumes(facts)
     jobs = [job for job in seen(facts.longhorn_jobs) if job.task in COPIES]
+    elsewhere = {volume.name for volume in seen(facts.volumes) if volume.driver != DRIVER}
+    once_claimed = {(volume.claim_namespace, volume.claim) for volume in volumes.values() if volume.last_backup_at}
     for claim in seen(facts.volume_claims):
         volume = volumes.get(claim.volume)
+        if volume is None and claim.volume not in elsewhere and (claim.namespace, claim.name) in once_claimed:
+            yield BackupDoubt(_NO_HANDLE, claim.namespace, claim.name)
         if volume is None or volume.last_backup_at is None:
             continue
         targets = [target for target in all_targets if volume.backup_target in ("", target.name)]
-        if not any(target.available for target in targets):
-            yield BackupDoubt(UNAVAILABLE, claim.namespace, claim.name)
-            continue
-        job_name = next((job.name for job in jobs if _covers(job, volume)), "")
-        yield BackupCopy(
-            by=f"Longhorn {job_name}".strip(),
+        is_available = any(target.available for target in targets)
+        copy = BackupCopy(
+            by="Longhorn",  # the volume doesn't say which job made it, if any did
             last=volume.last_backup_at,
             tool="Longhorn",
             claim=(claim.namespace, claim.name),
@@ -120,7 +134,11 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             is_by_name=False,
             name=volume.last_backup,
             store=targets[0].store if len(targets) == 1 else None,
+            crons=None if facts.longhorn_jobs.gap() else tuple(str(job.cron) for job in jobs if _covers(job, volume)),
+            is_unreachable=bool(targets) and not is_available,
         )
+        reason = facts.longhorn_backup_targets.gap() or UNAVAILABLE
+        yield copy if is_available else BackupDoubt(reason, claim.namespace, claim.name, copy)
 
 
 def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
@@ -159,7 +177,7 @@ def _locate_target(url: str | None) -> Destination:
 def _read_store(url: str | None, secret: str | None) -> Store | None:
     if bucket := _BUCKET.match(url or ""):
         return Store(Text(bucket[0] + mask_credentials(bucket.string[bucket.end() :])), secret=Text(secret or ""))
-    return read_store(url)
+    return add_logins(read_store(url), [secret])
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
@@ -225,10 +243,10 @@ def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
     for replica in seen(facts.longhorn_replicas):
         if replica.healthy:
             replica_nodes[replica.volume].append(replica.node)
-    for volume in seen(facts.longhorn_volumes):
+    for name, volume in index_volumes(facts).items():
         nodes = replica_nodes[volume.name]
         is_spread = len(nodes) >= volume.replicas > 1 and len(set(nodes)) > 1
-        yield Redundancy("Longhorn", volume.name, volume.replicas > 1, facts.longhorn_replicas.gap() or is_spread)
+        yield Redundancy("Longhorn", name, volume.replicas > 1, facts.longhorn_replicas.gap() or is_spread)
 
 
 def _list_disks(facts: FactSet) -> Iterator[NodeDisks]:
@@ -255,7 +273,7 @@ INTEGRATION = Integration(
     name="Longhorn",
     understood=(
         "Volumes, replicas, disks, and the policy for deleting the pods of a failed node. Each volume's last "
-        "backup is known as long as the backup target is available."
+        "backup counts as long as the backup target is available."
     ),
     kinds=(
         SETTINGS,

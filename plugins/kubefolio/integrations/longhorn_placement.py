@@ -1,15 +1,15 @@
 """Longhorn: where the data of a volume are, and what it does about a lost node."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from operator import itemgetter
 
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import DiskRoom, LonghornNode, LonghornSetting
+from kubefolio.facts.storage import DiskRoom, LonghornNode, LonghornSetting, LonghornVolume
 from kubefolio.integrations.shared.common import Kind
 from kubefolio.integrations.shared.decode import Text, convert
 from kubefolio.integrations.shared.placement import VolumePlace, VolumeRelease
@@ -36,6 +36,24 @@ SETTINGS = Kind(
 )
 
 
+@once
+def _index_handles(facts: FactSet) -> Mapping[str, str]:
+    names = {str(volume.longhorn_volume): str(volume.name) for volume in seen(facts.volumes) if volume.longhorn_volume}
+    # The volume from before a restore may still be there, with the name of the PersistentVolume.
+    return {name: f"{name}/replaced" for name in names.values()} | names
+
+
+def name_persistent_volume(facts: FactSet, volume: str) -> str:
+    """Return the name of the PersistentVolume that has one of Longhorn's volumes as its `volumeHandle`."""
+    return _index_handles(facts).get(volume, volume)
+
+
+@once
+def index_volumes(facts: FactSet) -> Mapping[str, LonghornVolume]:
+    """Return Longhorn's volumes by the names of their PersistentVolumes."""
+    return {name_persistent_volume(facts, volume.name): volume for volume in seen(facts.longhorn_volumes)}
+
+
 def list_volume_places(facts: FactSet) -> Iterator[VolumePlace]:
     """Yield each volume that has a healthy replica, unless some replicas weren't read."""
     if facts.longhorn_replicas.gap():
@@ -49,7 +67,7 @@ def list_volume_places(facts: FactSet) -> Iterator[VolumePlace]:
         if pod.owner and pod.owner.kind == "ShareManager":
             servers[pod.owner.name] = pod.node
     for volume, nodes in holders.items():
-        yield VolumePlace(volume, frozenset(nodes), servers.get(volume, ""))
+        yield VolumePlace(name_persistent_volume(facts, volume), frozenset(nodes), servers.get(volume, ""))
 
 
 def list_volume_releases(facts: FactSet) -> Iterator[VolumeRelease]:
@@ -70,11 +88,12 @@ def release_all(facts: FactSet) -> FactSet:
 def add_replicas(facts: FactSet, volumes: Collection[str]) -> FactSet:
     """Return the facts as they'd be with another replica of each volume for which Longhorn would find a second node."""
     nodes = {node.name: node for node in seen(facts.longhorn_nodes)}
-    sizes = {volume.name: volume.capacity_bytes for volume in seen(facts.volumes)}
-    written = {volume.name: volume.written_bytes for volume in seen(facts.longhorn_volumes)}
-    confined = {volume.name for volume in seen(facts.longhorn_volumes) if volume.is_confined is True}
+    sizes = {str(volume.name): volume.capacity_bytes for volume in seen(facts.volumes)}
+    written = {name: volume.written_bytes for name, volume in index_volumes(facts).items()}
+    confined = {name for name, volume in index_volumes(facts).items() if volume.is_confined is True}
     replicas = list(seen(facts.longhorn_replicas))
-    originals = {replica.volume: replica for replica in replicas if replica.healthy and replica.volume in volumes}
+    healthy = {name_persistent_volume(facts, replica.volume): replica for replica in replicas if replica.healthy}
+    originals = {volume: replica for volume, replica in healthy.items() if volume in volumes}
     holders = {place.volume: place.replica_nodes for place in list_volume_places(facts)}
     for volume, original in originals.items():
         size = sizes.get(volume)

@@ -39,6 +39,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 evidence=(Reference.to("ReplicationSource", source),),
                 name=source.snapshot,
                 store=source.store,
+                crons=(source.cron,) if source.cron else None,
             )
 
 

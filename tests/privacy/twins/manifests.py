@@ -245,6 +245,7 @@ def _keep_copies(app, part, stage):
     target = {"backupTargetURL": f"s3://{app.store}@eu/", "credentialSecret": app.store}
     yield thing(longhorn, "BackupTarget", target, available=True)
     location = {"provider": "aws", "objectStorage": {"bucket": app.store}, "config": {"s3Url": url}}
+    location["credential"] = {"name": app.store, "key": "cloud"}
     yield thing("velero.io/v1", "BackupStorageLocation", location, "main")
     schedule = {"schedule": "@daily", "template": {"storageLocation": "main" if app.primary == 1 else app.store}}
     yield thing("velero.io/v1", "Schedule", schedule, "daily")
@@ -256,11 +257,15 @@ def _keep_copies(app, part, stage):
     yield thing("k8up.io/v1", "Snapshot", {"date": time, "paths": [f"/data/{app.claim}"], "repository": f"rest:{url}"})
     yield thing("kopiur.home-operations.com/v1alpha1", "Repository", {"backend": {"s3": {"bucket": app.store}}})
     barman = {"destinationPath": f"s3://{app.store}", "endpointURL": url}
+    barman["s3Credentials"] = {"accessKeyId": {"name": app.store, "key": "id"}}
+    window = {"firstRecoverabilityPoint": f"2026-01-01T00:{len(app.store):02}:00Z"}
     cnpg = "postgresql.cnpg.io/v1"
     database = {"instances": 2, "backup": {"barmanObjectStore": barman}}
     yield thing(cnpg, "Cluster", database, currentPrimary=f"{app.name}-{app.primary}")
     yield thing(cnpg, "Backup", {"cluster": {"name": app.name}}, phase="completed", stoppedAt=time, **barman)
-    yield thing("barmancloud.cnpg.io/v1", "ObjectStore", {"configuration": barman})
+    yield thing(
+        "barmancloud.cnpg.io/v1", "ObjectStore", {"configuration": barman}, serverRecoveryWindow={app.name: window}
+    )
     budget = {"selector": {}, "unhealthyPodEvictionPolicy": "AlwaysAllow" if app.is_budget_stale else None}
     generation = {"generation": 1 + app.is_budget_stale}
     yield thing(
@@ -274,6 +279,7 @@ def _list_nodes(lab):
         system = {"osImage": "Talos (v1.13.4)", "kubeletVersion": "v1.34.6", "architecture": "amd64"}
         status = {"conditions": _READY, "capacity": room, "allocatable": room, "nodeInfo": system}
         labels = {} if number else {"node-role.kubernetes.io/control-plane": ""}
+        labels["extensions.talos.dev/zfs"] = "-".join(app.store for app in lab.apps.values())[:60].strip("-")
         yield _thing("v1", "Node", "", name, {"labels": labels}, spec={}, status=status)
         yield _thing("metrics.k8s.io/v1beta1", "NodeMetrics", "", name, usage={"cpu": "3", "memory": "15Gi"})
 

@@ -109,7 +109,10 @@ def marks(
     return tuple(map(Text, (*label_keys, *(key for key, value in annotations.items() if value))))
 
 
-def _is_virtual(labels: dict[str, str] | None, taints: list[scheduling.TaintWire] | None, kwok: str | None) -> bool:
+def _is_virtual(
+    labels: dict[str, str] | None, taints: list[scheduling.TaintWire] | None, annotations: dict[str, str] | None
+) -> bool:
+    kwok = (annotations or {}).get("kwok.x-k8s.io/node")
     has_label = not _VIRTUAL_LABELS.isdisjoint((labels or {}).items())
     return has_label or kwok == "fake" or any(taint.key == _VIRTUAL_TAINT for taint in taints or ())
 
@@ -133,6 +136,19 @@ def addresses(found: list[AddressWire] | None) -> tuple[tuple[Text, Text], ...]:
     return tuple((Text(entry.type), Text(entry.address)) for entry in found or ())
 
 
+def _read_marks(labels: dict[str, str] | None, annotations: dict[str, str] | None) -> tuple[Text, ...]:
+    return marks(labels, *map((annotations or {}).get, (KUBEADM_MARK, FLANNEL_MARK, K3S_ARGS)))
+
+
+def _read_extensions(
+    labels: dict[str, str] | None, annotations: dict[str, str] | None
+) -> tuple[tuple[Text, Text], ...]:
+    """Read Talos' extensions. A version that can't be a label's value is in an annotation, as the schematic is."""
+    prefix = "extensions.talos.dev/"
+    written = sorted(((labels or {}) | (annotations or {})).items())
+    return tuple((Text(key.removeprefix(prefix)), Text(version)) for key, version in written if key.startswith(prefix))
+
+
 def identity(name: str | None, uid: str | None) -> str:
     """Return the cluster's ID, which is made from the UID of `kube-system`."""
     return sha256(uid.encode()).hexdigest()[:16] if name == "kube-system" and uid else ""
@@ -147,6 +163,7 @@ def _list_served(versions: list[_VersionWire] | None) -> tuple[Text, ...]:
     return tuple(Text(version.name) for version in versions or () if version.served)
 
 
+_ANNOTATIONS = "metadata.annotations"
 KINDS = (
     Kind(
         "nodes",
@@ -167,19 +184,14 @@ KINDS = (
         zone=label("topology.kubernetes.io/zone"),
         instance_type=label("node.kubernetes.io/instance-type"),
         provider=convert(provider, "spec.providerID"),
-        marks=convert(
-            marks,
-            LABELS,
-            f"metadata.annotations[{KUBEADM_MARK}]",
-            f"metadata.annotations[{FLANNEL_MARK}]",
-            f"metadata.annotations[{K3S_ARGS}]",
-        ),
+        marks=convert(_read_marks, LABELS, _ANNOTATIONS),
         devices=convert(devices, "status.capacity"),
+        extensions=convert(_read_extensions, LABELS, _ANNOTATIONS),
         gpus=convert(_count_gpus, LABELS),
         pool=convert(pool, LABELS),
         addresses=convert(addresses, "status.addresses"),
         region=label("topology.kubernetes.io/region"),
-        is_virtual=convert(_is_virtual, LABELS, "spec.taints", "metadata.annotations[kwok.x-k8s.io/node]"),
+        is_virtual=convert(_is_virtual, LABELS, "spec.taints", _ANNOTATIONS),
     ),
     Kind(
         "namespaces",

@@ -34,6 +34,11 @@ def _is_node_bound(terms: list[TermWire] | None, host_path: FolderWire | None) -
     return len(nodes) == 1
 
 
+def _read_longhorn_handle(name: str | None, driver: str | None, handle: str | None) -> str:
+    """Other drivers' handles can be addresses."""
+    return handle if handle and handle != name and driver == "driver.longhorn.io" else ""
+
+
 def _name_driver(driver: str | None, migrated_to: str | None) -> str:
     """Return the CSI driver of a volume, also of one in an older format, such as those of EKS' class `gp2`."""
     return driver or migrated_to or ""
@@ -98,6 +103,7 @@ KINDS = (
         storage_class="spec.storageClassName",
         server=convert(_name_server, "spec.nfs", ATTRIBUTES),
         location=convert(find_location, "spec.nfs", "spec.hostPath", "spec.csi.driver", ATTRIBUTES, "spec.local"),
+        longhorn_volume=convert(_read_longhorn_handle, "metadata.name", "spec.csi.driver", "spec.csi.volumeHandle"),
         server_number=constant(value=0),
     ),
 )

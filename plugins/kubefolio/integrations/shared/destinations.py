@@ -7,6 +7,8 @@ import re
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
+import msgspec
+
 from kubefolio.facts.backups import Destination, Store
 from kubefolio.facts.base import Missing, Untrusted
 
@@ -109,3 +111,9 @@ def agree_on(candidates: Iterable[Destination | Missing]) -> Destination:
         return "unknown"
     destination = distinct.pop()
     return "unknown" if isinstance(destination, Missing) else destination
+
+
+def add_logins(store: Store | None, secrets: Iterable[str | None]) -> Store | None:
+    """Return a store with the names of the Secrets that have its credentials."""
+    logins = tuple(sorted({mask_credentials(secret) for secret in secrets if secret}))
+    return msgspec.structs.replace(store, logins=logins) if store else None

@@ -56,6 +56,14 @@ class BackupCopy:
     store: Store | None = None
     is_snapshot: bool = False
     """Whether the volume's storage has the data, so that `store` has at most a record of it."""
+    crons: tuple[str, ...] | None = None
+    """The schedules that should make the next one; None if they aren't known."""
+    is_unreachable: bool = False
+    """Whether the tool can't reach `store` now."""
+    had_errors: bool = False
+    """Whether its run saved this volume, but failed at something else."""
+    recoverable_since: datetime | None = None
+    """The earliest time to which a database can be restored."""
 
 
 @frozen
@@ -74,6 +82,8 @@ class BackupRun:
     """Set if it was for one claim only."""
     is_archiving: bool = False
     """Whether it's a database's continuous archiving, which has been failing since `ended_at`."""
+    by: str = ""
+    """Its schedule as in `BackupCopy.by`, if that still exists."""
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:
@@ -107,6 +117,8 @@ class BackupDoubt:
     """Empty for all."""
     claim: str = ""
     """Empty for all of the namespace."""
+    copy: BackupCopy | None = None
+    """The last known copy, which no verdict may count."""
 
 
 def is_included(namespace: str, included: Sequence[str], excluded: Sequence[str]) -> bool:

@@ -1,9 +1,11 @@
 """Backups, their failures and restores, whichever tool made them."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 
+from kubefolio.core.frozen import frozen
+from kubefolio.facts.backups import Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap, pick
@@ -11,12 +13,54 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
+from kubefolio.model.status.recurring import has_missed_runs
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
-__all__ = ["BackupCopy", "BackupRun", "Backups", "Restores", "find_backups", "list_unarchived_databases"]
+__all__ = [
+    "BackupAnswer",
+    "BackupCopy",
+    "BackupRun",
+    "Backups",
+    "Restores",
+    "find_backups",
+    "list_unarchived_databases",
+]
 
 NO_DESTINATION = Missing("no object that was read shows whether the backup leaves the cluster", "undecidable")
 _OLDER = Missing("its last backup is older than the volume", "undecidable")
+_WITH_STORES = {
+    "BackupStorageLocation": "backup_locations",
+    "BackupTarget": "longhorn_backup_targets",
+    "ObjectStore": "object_stores",
+    "Cluster": "databases",
+    "ReplicationSource": "replication_sources",
+}
+_UNSCHEDULED = "@daily"
+"""What a volume is held to without any schedule, so that deleting one silences no warning."""
+
+
+@frozen
+class BackupAnswer:
+    """All that pages say about the backups of one volume."""
+
+    copies: tuple[BackupCopy, ...] = ()
+    """The last known copy of each schedule and destination, the newest first, also if it's in doubt."""
+    doubt: Missing | None = None
+    """Why one of those may be of no use, or may not be the newest."""
+    failure: BackupRun | None = None
+    """The last run that should have made a newer copy, if it failed."""
+    overdue: BackupCopy | None = None
+    """A copy that its schedule should have replaced several times by now."""
+
+    @property
+    def unreachable(self) -> BackupCopy | None:
+        """Return a copy that its tool can't reach now."""
+        return next((copy for copy in self.copies if copy.is_unreachable), None)
+
+    @property
+    def is_in_trouble(self) -> bool:
+        """Return whether its backups fail or have stopped."""
+        return bool(self.failure or self.overdue or self.unreachable)
 
 
 class Backups:
@@ -30,6 +74,9 @@ class Backups:
         self._runs: list[BackupRun] = []
         self._copies: dict[ClaimKey, list[BackupCopy]] = defaultdict(list)
         self._doubts: dict[ClaimKey, Missing] = {}
+        self._doubted: dict[ClaimKey, list[BackupDoubt]] = defaultdict(list)
+        self._answers: dict[ClaimKey, BackupAnswer] = {}
+        self._now = facts.volume_claims.origin.observed_at
         self._failures: dict[ClaimKey, BackupRun] = {}
         self._archiving_failures: dict[ClaimKey, datetime] = {}
         self._created_at: dict[ClaimKey, datetime | None] = {
@@ -60,19 +107,61 @@ class Backups:
     def _add_copies(self, copies: Iterable[BackupCopy | BackupDoubt]) -> None:
         for copy in copies:
             if isinstance(copy, BackupDoubt):
-                self._doubts.setdefault((copy.namespace, copy.claim), copy.reason)
+                self._add_doubt(copy)
                 continue
             created_at = self._created_at.get(copy.claim)
             if copy.is_by_name and created_at and copy.last < created_at:  # the volume may have been restored from it
-                self._doubts.setdefault(copy.claim, _OLDER)
+                self._add_doubt(BackupDoubt(_OLDER, *copy.claim, copy))
             else:
                 self._copies[copy.claim].append(copy)
 
+    def _add_doubt(self, doubt: BackupDoubt) -> None:
+        self._doubts.setdefault((doubt.namespace, doubt.claim), doubt.reason)
+        self._doubted[doubt.namespace, doubt.claim].append(doubt)
+
     def copies_of(self, claim: VolumeClaim) -> tuple[BackupCopy, ...]:
         """Return a PVC's last backup for each schedule and destination, sorted by tool. Local snapshots don't count."""
-        copies = sorted(self._copies.get((claim.namespace, claim.name), []), key=lambda copy: copy.last)
-        latest = {(copy.by, copy.destination): copy for copy in copies if copy.destination != "snapshot"}
-        return tuple(sorted(latest.values(), key=lambda copy: copy.tool))
+        copies = _select_latest(self._copies.get((claim.namespace, claim.name), []))
+        return tuple(sorted(copies, key=lambda copy: copy.tool))
+
+    def answer(self, claim: VolumeClaim) -> BackupAnswer:
+        """Return a PVC's newest copies, what has failed since, and whether there should be newer ones."""
+        key = (claim.namespace, claim.name)
+        if key not in self._answers:
+            doubts = self._doubted.get(key, [])
+            certain = self.copies_of(claim)
+            # Once a restored volume has a backup of its own, the one that it came from is no news.
+            doubted = (each.copy for each in doubts if each.copy and (each.copy.is_unreachable or not certain))
+            copies = sorted(_select_latest([*certain, *doubted]), key=lambda copy: copy.last, reverse=True)
+            doubt = next((each.reason for each in doubts if each.copy is None or each.copy in copies), None)
+            failure = self._failures.get(key) or self._find_failed_run(claim, copies)
+            self._answers[key] = BackupAnswer(tuple(copies), doubt, failure, self._find_overdue(copies))
+        return self._answers[key]
+
+    def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
+        """Return the last run of a schedule for a PVC's namespace, if that failed and lacks the volume."""
+        last_runs: dict[str, BackupRun] = {}
+        for run in self._runs:
+            if run.by not in last_runs and run.covers(claim.namespace):
+                last_runs[run.by] = run
+        for position, run in enumerate(last_runs.values()):
+            of_tool = [copy for copy in copies if copy.tool == run.tool]
+            own = [copy for copy in of_tool if copy.by == run.by] or of_tool
+            if run.is_complete or (own and own[0].last >= run.ended_at):
+                continue
+            # Where another tool saves the volumes, this one's errors are about something else.
+            is_about_others = copies and run.is_partial
+            if own or (position == 0 and not is_about_others):
+                return run
+        return None
+
+    def _find_overdue(self, copies: Sequence[BackupCopy]) -> BackupCopy | None:
+        if copies and all(copy.crons == () for copy in copies):
+            return copies[0] if has_missed_runs(_UNSCHEDULED, copies[0].last, self._now) else None
+        for copy in {copy.by: copy for copy in reversed(copies)}.values():
+            if any(has_missed_runs(cron, copy.last, self._now) for cron in copy.crons or ()):
+                return copy
+        return None
 
     def judge(self, claim: VolumeClaim) -> Verdict[bool]:
         """Return whether a PVC is backed up. Snapshots on the volume's disks don't count, but are cited for a "no"."""
@@ -111,8 +200,8 @@ class Backups:
         return doubts[0] if doubts else None
 
     def failure_of(self, claim: VolumeClaim) -> BackupRun | None:
-        """Return the last backup run for a PVC or its namespace, if that run failed."""
-        return self._failures.get((claim.namespace, claim.name)) or self.last_failure(claim.namespace)
+        """Return the last backup run for a PVC or its namespace, if that failed and lacks the volume."""
+        return self.answer(claim).failure
 
     def archiving_fails_since(self, claim: VolumeClaim) -> datetime | None:
         """Return since when the database on a PVC has failed to archive its write-ahead log; None if it hasn't."""
@@ -140,6 +229,17 @@ def list_unarchived_databases(facts: FactSet, namespace: str) -> list[str]:
     """Return the names of a namespace's operator-run databases that have no built-in backup configured."""
     databases = [database for database in seen(facts.databases) if database.namespace == namespace]
     return [database.name for database in databases if not database.archives]
+
+
+def list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store]]:
+    """Yield each object that says where backups go, with that place."""
+    for kind, field in _WITH_STORES.items():
+        yield from ((Reference.to(kind, each), each.store) for each in seen(getattr(facts, field)) if each.store)
+
+
+def _select_latest(copies: Iterable[BackupCopy]) -> list[BackupCopy]:
+    by_time = sorted(copies, key=lambda copy: copy.last)
+    return list({(copy.by, copy.destination): copy for copy in by_time if copy.destination != "snapshot"}.values())
 
 
 def _gather_evidence(copies: Iterable[BackupCopy]) -> tuple[Reference, ...]:

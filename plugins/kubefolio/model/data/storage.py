@@ -1,5 +1,6 @@
 """The storage of applications: claims, how full they are, and their backups."""
 
+from collections.abc import Iterable
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
@@ -9,11 +10,13 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.facts.storage import LonghornVolume, VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.longhorn_placement import index_volumes
 from kubefolio.integrations.shared.evidence import NodeDisks, Redundancy, StorageSystem
-from kubefolio.model.data.backups import BackupCopy, find_backups
+from kubefolio.model.data.backups import BackupAnswer, BackupCopy, find_backups
 from kubefolio.model.data.file_systems import ByClaim, find_shared_claims, has_own_size
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
+_NO_ANSWER = BackupAnswer()
 _NOT_JUDGED = NotKnown(NOT_RECORDED)
 
 
@@ -34,6 +37,7 @@ class Stored:
     """The usable size of the volume's file system, from the kubelet's metrics; 0 without them."""
     shared_file_system: tuple[str, ...] = ()
     """Namespace and name of the first claim on its file system, if other claims report the same bytes."""
+    answer: BackupAnswer = _NO_ANSWER
 
     @property
     def own_bytes(self) -> float | None:
@@ -95,6 +99,11 @@ class Stored:
         return self.used / self.measured_size if self.used and self.measured_size else 0
 
 
+def date_backups(volumes: Iterable[Stored]) -> datetime | None:
+    """Return the date for several volumes: the last backup of the one that has waited longest, of those with any."""
+    return min((volume.answer.copies[0].last for volume in volumes if volume.answer.copies), default=None)
+
+
 def name_class(claim: VolumeClaim) -> str:
     """Return the storage class of a claim; empty for none, which charts write as `-`, and if Git doesn't tell it."""
     return "" if claim.storage_class in ("-", UNKNOWN_CLASS) else claim.storage_class
@@ -107,7 +116,7 @@ class Storage:
         self.backups = find_backups(facts)
         self.unread = tuple(self.backups.unread)
         """The display names of the kinds of backup objects that couldn't be read."""
-        self._longhorn = {volume.name: volume for volume in seen(facts.longhorn_volumes)}
+        self._longhorn = index_volumes(facts)
         self._used_bytes = used_bytes or {}
         self._sizes = sizes or {}
         self._shared = find_shared_claims(facts, self._used_bytes, self._sizes) if sizes else {}
@@ -133,4 +142,5 @@ class Storage:
             archiving_fails_since=self.backups.archiving_fails_since(claim),
             file_system_bytes=self._sizes.get((claim.namespace, claim.name), 0),
             shared_file_system=self._shared.get((claim.namespace, claim.name), ()),
+            answer=self.backups.answer(claim),
         )

@@ -5,8 +5,10 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
+from kubefolio.facts.delivery import APPLICATION_KINDS, GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
+from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import plain
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.data.backups import find_backups
@@ -17,6 +19,7 @@ from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.roles import CONTROLLERS, FOUNDATION
 from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.model.dependencies.waves import index_main_waves
+from kubefolio.model.ownership import identify
 
 SecretKeeper = Literal["sealed-secrets", "sops", "external-secrets"]
 _NEEDED_TO_START: tuple[Kind, ...] = ("storage", "database", "cache")
@@ -33,6 +36,7 @@ class Stage:
     """Whether this is the first stage: the CNI plugin, DNS and the GitOps controller."""
 
 
+@once
 def list_stages(facts: FactSet) -> list[Stage]:
     """Return the start order: by sync wave, each application after its `dependsOn`, databases and backup tool."""
     needs = _index_needs(facts, _NEEDED_TO_START)
@@ -64,7 +68,7 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
     for application, targets in needs.items():
         tools = {plain(backup.tool) for backup in list_declared_backups(facts, application)}
         for claim in application.claims:
-            tools.update(plain(copy.tool) for copy in find_backups(facts).copies_of(claim))
+            tools.update(plain(copy.tool) for copy in find_backups(facts).answer(claim).copies)
         targets.update(by_software[tool] for tool in tools if tool in by_software)
 
 
@@ -121,3 +125,30 @@ def list_secret_keepers(facts: FactSet) -> Iterator[SecretKeeper]:
         yield "sops"
     if seen(facts.external_secrets) or "ExternalSecret" in kinds:
         yield "external-secrets"
+
+
+def list_reordered(facts: FactSet, declared: Mapping[Application, int]) -> list[Application]:
+    """Return the applications that a rebuild starts out of a declared order: first, or after one of a later wave."""
+    reordered = []
+    latest = min(declared.values())
+    for stage in list_stages(facts):
+        members = [application for application in stage.applications if application in declared]
+        if stage.is_foundation:
+            earliest = min((declared[other] for other in declared if other not in members), default=latest)
+            reordered += [member for member in members if declared[member] > earliest]
+        else:
+            reordered += [member for member in members if declared[member] < latest]
+            latest = max([latest, *(declared[member] for member in members)])
+    return reordered
+
+
+def list_roots(facts: FactSet) -> list[GitopsApplication | DeclaredApplication]:
+    """Return what has to be applied by hand so that Argo CD or Flux deploys the other applications."""
+    units = seen(facts.argocd_applications, facts.flux_kustomizations)
+    if not units:
+        declared = seen(facts.declared_applications)
+        return [unit for unit in declared if unit.role in ("app-of-apps", "kustomization") and not unit.parent]
+    children = {identify(unit): {(each.kind, each.namespace, each.name) for each in unit.objects} for unit in units}
+    managed = {child for key, own in children.items() for child in own if child != key}  # a root may sync itself
+    parents = (unit for unit in units if any(each.kind in APPLICATION_KINDS for each in unit.objects))
+    return [unit for unit in parents if identify(unit) not in managed and not unit.owner]

@@ -52,9 +52,13 @@ def find_main_parent(facts: FactSet) -> str:
 
 @once
 def index_main_waves(facts: FactSet) -> Mapping[Application, int]:
-    """Return the applications that the main parent orders, each with its wave there."""
+    """Return each application's wave in the main parent. Outside that, the outermost wave that the owner set counts."""
     parent = find_main_parent(facts)
-    return {application: waves[parent] for application, waves in index_waves(facts).items() if parent in waves}
+    main_waves = {}
+    for application, waves in index_waves(facts).items():
+        outermost = next(filter(None, reversed(list(waves.values()))), 0)
+        main_waves[application] = outermost if parent == NO_PARENT else waves.get(parent, outermost)
+    return main_waves
 
 
 def _climb(place: _Place | None, places: Mapping[str, _Place]) -> dict[str, int]:

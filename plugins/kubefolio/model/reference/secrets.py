@@ -17,10 +17,11 @@ from kubefolio.facts.reference import (
     Line,
     Term,
 )
+from kubefolio.model.data.backups import list_stores
 from kubefolio.model.ownership import Key
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS
-from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject
+from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject, list_scopes
 
 _PURPOSES: Mapping[Purpose, str] = {
     "variables": mark("{0}, as variables"),
@@ -90,15 +91,31 @@ def _index_makers(facts: FactSet) -> Mapping[Key, list[Key]]:
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
     makers = _index_makers(scope.facts)
     used = index_uses(scope)
-    in_git = [key for key in (*makers, *scope.files) if key[0] in ("Secret", "ConfigMap") and key[2]]
-    for key in dict.fromkeys((*used, *in_git)) if scope.git else used:
+    made = [key for key in (*makers, *scope.files) if key[0] in ("Secret", "ConfigMap") and key[2]]
+    for_backups = defaultdict[Key, list[Line]](list)
+    for owner, store in list_stores(scope.facts):
+        for secret in store.secrets:
+            line = Line((Term(owner.kind), owner.name), mark("{0} {1}, for backups"), audience="private")
+            for_backups["Secret", owner.namespace, secret].append(line)
+    for key in dict.fromkeys((*used, *made, *for_backups)):
         uses = used.get(key, [])
         # Without a known user, it may be a hidden application's.
         subject = describe_used(scope, key, uses) if uses else scope.describe(key, makers[key], "private")
         for maker in makers[key]:
             subject = subject._replace(file=scope.files.get(maker, subject.file))
         lines = dict.fromkeys(_describe_use(scope, user, use) for user, use in uses)
-        yield _Entry(subject, key[0], makers[key], tuple(lines), key in scope.hashed)
+        yield _Entry(subject, key[0], makers[key], (*lines, *for_backups.get(key, ())), key in scope.hashed)
+
+
+def list_unmade(facts: FactSet) -> Iterator[str]:
+    """Yield the Secrets in use that no SealedSecret, ExternalSecret or Certificate makes, those of backups first."""
+    for scope in list_scopes(facts):
+        makers = _index_makers(scope.facts)
+        stores = list_stores(scope.facts)
+        logins = [("Secret", owner.namespace, secret) for owner, store in stores for secret in store.secrets]
+        for key in (*logins, *sorted(index_uses(scope))):
+            if key[0] == "Secret" and key not in makers and key not in scope.files:
+                yield "/".join(key[1:])
 
 
 def describe_used(scope: Scope, key: Key, uses: Iterable[tuple[Key, ConfigUse]]) -> Subject:

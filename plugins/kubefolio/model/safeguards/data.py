@@ -8,8 +8,9 @@ from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.integrations.longhorn_placement import index_volumes
 from kubefolio.model.data.restores import Recalled
-from kubefolio.model.data.storage import Storage, Stored
+from kubefolio.model.data.storage import Storage, Stored, date_backups
 from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 from kubefolio.model.verdict import NotKnown, Stated
@@ -42,10 +43,10 @@ def explain_few_replicas(facts: FactSet, storage: Storage) -> Literal["one-node"
     """Return why some volumes lack replicas. By default, Longhorn needs a node for each replica."""
     nodes = len(seen(facts.longhorn_nodes) or seen(facts.nodes))
     degraded = {each.volume for each in storage.redundancy if each.is_replicated and each.is_whole is False}
-    volumes = seen(facts.longhorn_volumes)
+    volumes = index_volumes(facts)
     if nodes == 1 and (volumes or not degraded):
         return "one-node"
-    if nodes and any(volume.name in degraded and volume.replicas > nodes for volume in volumes):
+    if nodes and any(name in degraded and volume.replicas > nodes for name, volume in volumes.items()):
         return "few-nodes"
     return "lost" if degraded else "not-set"
 
@@ -68,9 +69,10 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
         unknown=len(unseen),
         tools=tools,
         is_set_up=bool(storage.backups.schedules) or any(isinstance(volume.backed_up, Stated) for volume in unseen),
-        at=max(times, default=None),
+        at=date_backups(volumes) if times else None,
     )
-    if coverage.state == "works" and any(volume.archiving_fails_since for volume in volumes):
+    is_in_trouble = any(volume.archiving_fails_since or volume.answer.is_in_trouble for volume in volumes)
+    if coverage.state == "works" and is_in_trouble:
         return replace(coverage, state="partly")
     return coverage
 

@@ -60,16 +60,23 @@ def is_evicted_repeatedly(pods: Sequence[Pod], now: datetime | None) -> bool:
 
 def is_overdue(cron_job: Workload, completed: Sequence[Workload], now: datetime | None) -> bool:
     """Return whether several schedules of a CronJob have passed since it, or one of these Jobs, last succeeded."""
-    interval = _bound_interval(cron_job.schedule)
-    if not (now and interval and isinstance(cron_job.waits_since, datetime)):
+    if not isinstance(cron_job.waits_since, datetime):
         return False
     since = max([cron_job.waits_since, *(job.created_at for job in completed if job.created_at)])
-    return now - since > _REPEATS * interval + _HOUR
+    return has_missed_runs(cron_job.schedule, since, now)
+
+
+def has_missed_runs(schedule: str, since: datetime, now: datetime | None) -> bool:
+    """Return whether a cron schedule has come round several times since a moment."""
+    interval = _bound_interval(schedule)
+    return bool(now and interval and now - since > _REPEATS * interval + _HOUR)
 
 
 def _bound_interval(schedule: str) -> timedelta | None:
     """Return the usual longest time between two runs of a cron schedule; None if it names months, or can't be read."""
     match _SHORTHANDS.get(schedule, schedule).split():
+        case ["@every", span] if hours := re.fullmatch(r"(\d{1,5})h(?:0m(?:0s)?)?", span):
+            return int(hours[1]) * _HOUR
         case [*_zone, minute, hour, day, "*" | "?", weekday]:
             if day not in ("*", "?"):
                 return 31 * _DAY

@@ -18,13 +18,21 @@ from kubefolio.rendering.components.chart import WEEK
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.application.delivery import warn_of_sync
 from kubefolio.rendering.pages.application.health import warn_of_failed_jobs, warn_of_memory
-from kubefolio.rendering.pages.application.storage import warn_of_full_volume
+from kubefolio.rendering.pages.application.storage import warn_of_backups, warn_of_databases, warn_of_full_volume
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
 from kubefolio.rendering.reference.shown import open_lists
 
 _NODE_RESTARTED = "Unknown"
 """The reason of a container's stop if its node lost power."""
+
+
+def list_warnings(world: World, application: Application) -> Iterator[Note]:
+    """Yield what's wrong with an application, for its row and for its page."""
+    yield from warn_of_outages(world, application)
+    yield from warn_of_running(world, application)
+    yield from warn_of_backups(world, application)
+    yield from warn_of_databases(world, application)
 
 
 def warn_of_outages(world: World, application: Application) -> Iterator[Note]:

@@ -46,10 +46,11 @@ from kubefolio.rendering.pages.application.readme import ReadmeView, render_read
 from kubefolio.rendering.pages.application.slice import Slice, draw_slice
 from kubefolio.rendering.pages.application.storage import (
     explain_backups,
-    warn_of_backups,
-    warn_of_databases,
 )
-from kubefolio.rendering.pages.application.troubles import has_run_out_of_memory, warn_of_outages, warn_of_running
+from kubefolio.rendering.pages.application.troubles import (
+    has_run_out_of_memory,
+    list_warnings,
+)
 from kubefolio.rendering.pages.application.unlisted import list_unlisted
 from kubefolio.rendering.pages.application.uptime import describe_uptime
 from kubefolio.rendering.pages.application.usage import UsageChart, list_usage_charts
@@ -213,19 +214,17 @@ def _list_grounds(world: World, application: Application) -> Iterator[Grounds]:
 
 
 def _list_notes(world: World, application: Application) -> tuple[Note, ...]:
-    """Return all that the inventory says about its running, and other warnings while there's room."""
-    troubles = (*warn_of_outages(world, application), *warn_of_running(world, application))
+    """Return the warnings that its row has too, and more about it while there's room."""
+    troubles = tuple(list_warnings(world, application))
     room = max(MAX_NOTES - len(troubles), 1)
-    return (*troubles, *islice(_list_warnings(world, application), room))
+    return (*troubles, *islice(_list_background(world, application), room))
 
 
-def _list_warnings(world: World, application: Application) -> Iterator[Note]:
-    """Yield the other warnings, the worst first."""
+def _list_background(world: World, application: Application) -> Iterator[Note]:
+    """Yield what its row has a column for, what's over, and what holds for most applications with a volume."""
     yield from warn_of_drift(world, application)
-    yield from warn_of_backups(world, application)
     if not has_run_out_of_memory(world, application):  # but earlier
         yield from warn_of_memory(world, application)
-    yield from warn_of_databases(world, application)
     yield from warn_of_single_node(world, application)
 
 

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 
 from kubefolio.core.language import mark, tr
+from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
@@ -29,11 +30,21 @@ _RUNS: Mapping[Outcome, str] = {
 
 
 def list_whereabouts(world: World, application: Application) -> Iterator[Detail]:
-    """Yield the last run of each of its CronJobs."""
+    """Yield whether its controller undoes a change by hand, and the last run of each of its CronJobs."""
     if not (world.site.is_private and application.is_local):
         return
+    if application.gitops:
+        yield Detail(tr("Self-heal"), _word_self_heal(application.gitops))
     for cron_job in _list_cron_jobs(application):
         yield Detail(f"CronJob {cron_job.name}", _word_last_run(world, cron_job))
+
+
+def _word_self_heal(gitops: GitopsApplication) -> str:
+    if not (gitops.automated and gitops.self_heal):
+        return tr("Off: a change by hand stays until the next sync")
+    if gitops.ignores_fields is False:
+        return tr("On: it undoes scaling by hand if Git sets the replicas")
+    return tr("On, but it may be set to ignore the replicas")
 
 
 def describe_last_run(world: World, application: Application) -> Iterator[Detail]:

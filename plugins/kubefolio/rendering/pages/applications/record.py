@@ -21,8 +21,8 @@ from kubefolio.rendering.pages.application.troubles import (
     count_restarts,
     has_run_out_of_memory,
     list_recent_stops,
+    list_warnings,
     warn_of_outages,
-    warn_of_running,
 )
 from kubefolio.rendering.pages.application.whereabouts import list_addresses
 from kubefolio.rendering.pages.base import World
@@ -127,7 +127,7 @@ def _add_private_fields(record: Record, world: World, application: Application) 
         states=tuple(_list_states(world, application, record)),
         storage_classes=tuple(sorted(set(map(name_class, application.claims)) - {""})),
         addresses=tuple(list_addresses(world, application)),
-        remarks=tuple(dict.fromkeys(note.title for note in (*outages, *warn_of_running(world, application)))),
+        remarks=tuple(dict.fromkeys(note.title for note in list_warnings(world, application))),
     )
 
 

@@ -51,6 +51,7 @@ class NodeRow:
     """Where the private site's search leads."""
     obstacles: Sequence[str] = ()
     """What's in the way of an upgrade."""
+    extensions: Sequence[tuple[str, str]] = ()
 
 
 @frozen
@@ -167,6 +168,7 @@ def _describe_node(node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usu
         remark=", ".join(_list_remarks(node, usual_version, site)),
         versions=_name_versions(node) if site.is_private else "",
         addresses=_list_addresses(node) if site.is_private else (),
+        extensions=node.extensions if site.is_private else (),
         anchor=f"nodes--{node.name}" if site.is_private else "",
     )
     if pods_by_node is None:

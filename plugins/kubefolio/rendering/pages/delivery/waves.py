@@ -6,18 +6,22 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from markupsafe import Markup
+
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
-from kubefolio.model.dependencies.waves import NO_PARENT, find_main_parent, index_main_waves
+from kubefolio.model.dependencies.rebuild import list_reordered, list_stages
+from kubefolio.model.dependencies.waves import NO_PARENT, find_main_parent, index_main_waves, index_waves
 from kubefolio.model.status.drift import list_generators
-from kubefolio.rendering.components.encode import counted, sentence
-from kubefolio.rendering.components.links import DELIVERY, relative
+from kubefolio.rendering.components.encode import counted, fill, sentence
+from kubefolio.rendering.components.links import DELIVERY, DEPENDENCIES, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.uses import link_some
 
 MAX_ON_FLOOR = 24
 MAX_ON_LOW_FLOOR = 8
@@ -52,6 +56,8 @@ class StartOrder:
     waves: list[Wave]
     ground: str
     enforcement: Note
+    rebuild: str = ""
+    """How the order of a rebuild differs, as HTML."""
 
 
 def describe_start_order(world: World) -> StartOrder | None:
@@ -61,17 +67,36 @@ def describe_start_order(world: World) -> StartOrder | None:
     for step in seen(world.facts.delivery_steps):
         steps.update(dict.fromkeys(step.applications, step.position))
     chips = defaultdict(list)
-    for application in applications:
-        chips[_find_step(world, application, steps)].append(_build_chip(world, application))
+    declared = {application: _find_step(world, application, steps) for application in applications}
+    for application, number in declared.items():
+        chips[number].append(_build_chip(world, application))
     if len(chips) <= 1:
         return None
     room = MAX_ON_FLOOR if len(applications) <= MAX_CHIPS else MAX_ON_LOW_FLOOR
     waves = [_build_wave(world, number, chips[number], room) for number in sorted(chips, reverse=True)]
-    return StartOrder(waves, _describe_cluster(world), _explain_order(world, applications))
+    return StartOrder(
+        waves, _describe_cluster(world), _explain_order(world, applications), _compare_with_rebuild(world, declared)
+    )
+
+
+def _compare_with_rebuild(world: World, declared: Mapping[Application, int]) -> str:
+    """Return which applications a rebuild starts at another point, or in addition; empty if none."""
+    if not world.site.places.has(DEPENDENCIES):
+        return ""
+    staged = (member for stage in list_stages(world.facts) for member in stage.applications)
+    added = [member for member in staged if member not in declared and member in world.application_pages]
+    texts = []
+    if moved := list_reordered(world.facts, declared):
+        names = link_some(world, moved, DELIVERY, MAX_ON_LOW_FLOOR)
+        texts.append(sentence("In an empty cluster, dependencies change the place of {names}.", names=names))
+    if added:
+        texts.append(sentence("This order lacks {names}.", names=link_some(world, added, DELIVERY, MAX_ON_LOW_FLOOR)))
+    link = fill('<a href="{}">{}</a>', relative(DELIVERY, DEPENDENCIES), sentence("See the order for a rebuild."))
+    return Markup(" ").join([*texts, link]) if texts else ""
 
 
 def _list_ordered(world: World) -> list[Application]:
-    """Return the applications of the controller that has the most; there's no order across controllers or parents."""
+    """Return the applications of the controller that has the most; there's no order across controllers."""
     by_controller = defaultdict(list)
     for application in world.conditions:
         if application.deployed_by == "Flux" or application in index_main_waves(world.facts):
@@ -124,7 +149,9 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
         text = sentence("It waits until everything that an application depends on is ready.")
         return Note(sentence("Flux enforces this order."), text)
     generators = [name for name in map(_name_generator, applications) if name]
-    if not generators and find_main_parent(world.facts) == NO_PARENT:
+    parent = find_main_parent(world.facts)
+    has_one_parent = parent != NO_PARENT and all(parent in index_waves(world.facts)[each] for each in applications)
+    if not generators and not has_one_parent:
         text = sentence("A sync wave only orders what one Application syncs, and none syncs these together.")
         return Note(sentence("Argo CD doesn't enforce this order."), text)
     if not generators:

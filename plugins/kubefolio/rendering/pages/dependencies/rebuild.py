@@ -11,17 +11,18 @@ from babel.lists import format_list
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import current_language, mark, tr, trn
+from kubefolio.core.language import current_language, tr, trn
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.measures.base import describe_minutes
 from kubefolio.model.applications import Application
-from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
-from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_circles, list_secret_keepers, list_stages
+from kubefolio.model.data.storage import date_backups
+from kubefolio.model.dependencies.rebuild import Stage, list_circles, list_stages
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.dependencies.belongings import list_belongings
 from kubefolio.rendering.pages.dependencies.data import (
     DataRow,
     describe_lost,
@@ -36,11 +37,6 @@ MAX_LINKS = 200
 MAX_STEPS = 30
 MAX_CIRCLES = 8
 MAX_NAMED = 8
-_SECRET_KEYS: dict[SecretKeeper, str] = {
-    "sealed-secrets": mark("The key of Sealed Secrets"),
-    "sops": mark("The key of SOPS"),
-    "external-secrets": mark("Access to the stores of External Secrets"),
-}
 
 
 @frozen
@@ -75,8 +71,10 @@ def plan_rebuild(world: World) -> Rebuild | None:
     stages = list_stages(world.facts)
     if not stages:
         return None
-    shown = stages[:MAX_STEPS]
+    shown = stages if world.site.is_private else stages[:MAX_STEPS]
     room = MAX_LINKS if len(world.application_pages) <= MAX_LINKS else MAX_LINKS // len(shown)
+    if world.site.is_private:  # people work through it
+        room = len(world.application_pages)
 
     with_gaps = list(world.application_pages) if world.site.shows_gaps else []
     by_hand = [application for application in with_gaps if not (application.gitops or application.declared)]
@@ -87,7 +85,7 @@ def plan_rebuild(world: World) -> Rebuild | None:
     data = list_data(world, with_data)
     steps = [_describe_stage(world, stage, room) for stage in shown]
     return Rebuild(
-        belongings=list(_list_belongings(world)),
+        belongings=list(list_belongings(world, stages[0])),
         not_in_git=link_some(world, by_hand, DEPENDENCIES, MAX_NAMED),
         steps=list(_number_namesakes(steps)),
         more_steps=len(stages) - len(shown),
@@ -98,26 +96,6 @@ def plan_rebuild(world: World) -> Rebuild | None:
     )
 
 
-def _list_belongings(world: World) -> Iterator[str]:
-    if any(application.gitops or application.declared for application in world.application_pages):
-        yield tr("Access to the Git repository")
-    if world.site.shows_audit:  # these are protections
-        yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
-    if tools := _list_backup_tools(world):
-        yield tr("Access to the backups of {tools}", tools=", ".join(tools))
-    yield tr("Any Secret that was created by hand")
-
-
-def _list_backup_tools(world: World) -> list[str]:
-    tools: set[str] = set()
-    for application in world.application_pages:
-        if not world.has_cluster:
-            tools.update(map(name_backup_tool, list_declared_backups(world.facts, application)))
-        for claim in application.claims:
-            tools.update(copy.tool for copy in world.storage.backups.copies_of(claim))
-    return sorted(tools)
-
-
 def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:
     most_used_first = sorted(stage.applications, key=lambda member: -len(world.dependencies.used_by(member)))
     members = stage.applications if stage.is_foundation else most_used_first
@@ -126,9 +104,9 @@ def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:
     lost = ""
     if world.site.shows_gaps and world.has_cluster:
         lost = describe_lost(volumes)
-        times = [volume.last_backup for volume in volumes if volume.last_backup]
-        if times and world.observed_at:
-            age = max(world.observed_at - min(times), timedelta())
+        oldest = date_backups(volumes)
+        if oldest and world.observed_at:
+            age = max(world.observed_at - oldest, timedelta())
             data = tr("Backups up to {span} old", span=describe_minutes(age.total_seconds() / 60))
     title = _name_foundation(members) if stage.is_foundation else _name_stage(world, members)
     return RebuildStep(title, link_some(world, members, DEPENDENCIES, room), data, lost)

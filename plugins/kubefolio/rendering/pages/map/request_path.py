@@ -7,9 +7,11 @@ from typing import NamedTuple
 
 from kubefolio.core.language import tr, trn
 from kubefolio.model.applications import Application
+from kubefolio.model.data.storage import date_backups
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.components.encode import format_time
+from kubefolio.rendering.pages.application.storage import qualify_date
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import Access, list_guards, name_doors, name_zone
 from kubefolio.rendering.pages.parts import describe_total_size, format_more
@@ -89,9 +91,7 @@ def _list_storage_steps(world: World, application: Application) -> Iterator[Step
     if not world.site.shows_gaps:
         return
     volumes = [world.storage.of(claim) for claim in claims]
-    backup_times = [volume.last_backup for volume in volumes]
-    if last := max(filter(None, backup_times), default=None):
-        note = "" if all(backup_times) else tr("not of all volumes")
-        yield Step(tr("Last backup"), format_time(last), note)
+    if last := date_backups(volumes):
+        yield Step(tr("Last backup"), format_time(last), qualify_date(volumes))
     elif all(volume.lacks_backup for volume in volumes):
         yield Step(tr("Last backup"), tr("None"))

@@ -1,0 +1,84 @@
+"""What a rebuild needs before Git can do the rest. Only the private site names each thing."""
+
+from collections.abc import Iterable, Iterator
+
+from kubefolio.core.language import mark, tr
+from kubefolio.facts.merge import seen
+from kubefolio.model.data.backups import list_stores
+from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
+from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_roots, list_secret_keepers
+from kubefolio.model.reference.secrets import list_unmade
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.parts import format_chart, join_known, name_first
+
+_MAX_NAMED = 20
+_SECRET_KEYS: dict[SecretKeeper, str] = {
+    "sealed-secrets": mark("The key of Sealed Secrets"),
+    "sops": mark("The key of SOPS"),
+    "external-secrets": mark("Access to the stores of External Secrets"),
+}
+
+
+def list_belongings(world: World, first: Stage) -> Iterator[str]:
+    """Yield a line for each kind of thing. `first` is the first stage of the rebuild."""
+
+    def name(what: str, things: Iterable[str]) -> str:
+        names = list(dict.fromkeys(things)) if world.site.is_private else []
+        return f"{what}: {name_first(names, _MAX_NAMED)}" if names else what
+
+    if world.site.is_private and first.is_foundation:
+        yield name(tr("To install first, unless the cluster comes with it"), _name_charts(first))
+    if any(application.gitops or application.declared for application in world.application_pages):
+        yield name(tr("Access to the Git repository"), _name_roots(world))
+    if world.site.shows_audit:  # these are protections
+        sealed = [f"{each.namespace}/{each.name}" for each in seen(world.facts.sealed_secrets)]
+        stores = [each.store for each in seen(world.facts.external_secrets) if isinstance(each.store, str)]
+        for keeper in list_secret_keepers(world.facts):
+            if keeper == "sealed-secrets" and sealed and world.site.is_private:
+                yield name(tr("The key of Sealed Secrets. Without it, seal these again"), sealed)
+            else:
+                yield name(tr(_SECRET_KEYS[keeper]), filter(None, stores) if keeper == "external-secrets" else ())
+    if tools := _list_backup_tools(world):
+        yield name(tr("Access to the backups of {tools}", tools=", ".join(tools)), _name_stores(world))
+    unmade = list(list_unmade(world.facts)) if world.site.is_private else []
+    if unmade:
+        yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), unmade)
+    else:
+        yield tr("Any Secret that was created by hand")
+
+
+def _name_charts(stage: Stage) -> Iterator[str]:
+    for application in stage.applications:
+        if not application.charts:
+            yield f"{application.short_name} {application.version}".strip()
+        for chart in application.charts:
+            name = tr("the chart {name}", name=format_chart(chart))
+            yield tr("{path} from {repository}", path=name, repository=chart.repository) if chart.repository else name
+
+
+def _name_roots(world: World) -> Iterator[str]:
+    """Yield each root with its repository, branch and path; without a root, the repositories that are in use."""
+    roots = list_roots(world.facts)
+    for root in roots:
+        for source in (source for source in root.sources if not source.chart):
+            place = join_known(source.repository, source.revision, source.path or "/")
+            yield f"{root.kind} {root.name} ({place})"
+    for unit in () if roots else seen(world.facts.argocd_applications):
+        yield from (source.repository for source in unit.sources if source.repository and not source.chart)
+
+
+def _name_stores(world: World) -> Iterator[str]:
+    for owner, store in list_stores(world.facts):
+        secrets = (f"Secret {owner.namespace}/{secret}" for secret in store.secrets)
+        details = join_known(store.endpoint, *secrets)
+        yield f"{store.address} ({details})" if store.address and details else store.address or details
+
+
+def _list_backup_tools(world: World) -> list[str]:
+    tools: set[str] = set()
+    for application in world.application_pages:
+        if not world.has_cluster:
+            tools.update(map(name_backup_tool, list_declared_backups(world.facts, application)))
+        for claim in application.claims:
+            tools.update(copy.tool for copy in world.storage.backups.answer(claim).copies)
+    return sorted(tools)

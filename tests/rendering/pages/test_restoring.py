@@ -1,0 +1,120 @@
+"""Whatever becomes of a volume's backups, all pages tell the same, and the private site has what a restore needs."""
+
+import random
+import re
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.model.data.backups import find_backups
+from kubefolio.model.dependencies.rebuild import list_stages
+from kubefolio.pipeline.read import read_example
+from kubefolio.rendering.components.notice import Site
+from tests.model.backup_lives import Life, find_night
+from tests.privacy import public
+from tests.rendering.pages.rendered import read_texts
+from tests.rendering.single_cluster import render
+
+pytestmark = pytest.mark.slow
+
+TOOLS = ("Velero", "Longhorn", "CloudNativePG", "VolSync")
+DAY = r"(\d+ \w{3})"
+DATES = {
+    "applications/shop": rf"Last complete (?:off-cluster )?backup {DAY}",
+    "checks": rf"last backup {DAY}",
+    "architecture": rf"(?:last on|last backup on|1 volume,) {DAY}",
+    "dependencies": rf"Last restore .*?{DAY}, \d\d:",
+}
+WARNINGS = ("No off-cluster backup", "No recent backup", "The last backup is not complete", "backups can't be reached")
+
+
+def render_pages(facts, edition="private"):
+    return {file.path.removesuffix("/index.md"): file.content for file in render(facts, Site(edition=edition))}
+
+
+def read_text(page):
+    return read_texts(f"<main>{page}</main>", "main")[0]
+
+
+def judge(life):
+    """Compare the pages with a life's own record, and return whether its row is quiet and its protection verified."""
+    facts = read_objects(life.list_objects())
+    pages = render_pages(facts)
+    texts = {name: read_text(pages[name]) for name in DATES}
+    (row,) = (row for row in read_texts(pages["applications/shop"], "tr") if "orders-1 Bound" in row)
+    dates = {day for name, pattern in DATES.items() for day in re.findall(pattern, texts[name])}
+    if life.newest is None:
+        assert not dates
+        assert "No backup" in row
+    else:
+        day = f"{find_night(life.newest):%-d %b}"
+        assert dates == {day}
+        assert re.search(rf"{DAY} \d{{4}}", row)[1] == day
+        assert re.findall(r"\b0000\w+", row) == ([] if "name not known" in row else [f"{life.newest:08x}"])
+        assert "attic" in row
+        assert ("can't reach" in row) == life.is_unreachable
+    if "failed" in row:
+        assert life.has_failed_since
+
+    remarks = " ".join(read_texts(pages["applications"], ".kf-app__remark"))
+    warned = [title for title in WARNINGS if title in remarks]
+    assert warned == [title for title in WARNINGS if title in texts["applications/shop"]]
+    (protection,) = re.findall(r"Volumes are backed up (\w+)", texts["checks"])[:1] or [""]
+    is_verified = protection == "Verified"
+    if life.newest is None or life.newest > 3 or life.is_unreachable:
+        assert warned
+    if life.runs[0] in ("failed", "this") and life.tool != "Longhorn":
+        assert warned
+    if life.newest == 0 and not life.is_unreachable:
+        assert is_verified
+    assert not (warned and is_verified)
+    troubles = {find_backups(each).answer(each.volume_claims.known[0]).is_in_trouble for each in (facts, public(facts))}
+    assert len(troubles) == 1
+    return not warned, is_verified
+
+
+@pytest.mark.parametrize("tool", TOOLS)
+@pytest.mark.parametrize("seed", range(6))
+def test_all_pages_agree_with_a_volumes_life_and_a_worse_one_never_reads_better(tool, seed):
+    chance = random.Random(seed)  # noqa: S311
+    runs = chance.choices(["good", "others", "this", "failed", "skipped"], [4, 2, 1, 1, 1], k=10)
+    life = Life(tool, runs, restored=chance.choice([None, 1, 4]))
+    before = judge(life)
+    while life.copies:
+        runs[life.newest] = chance.choice(["this", "failed", "skipped"])
+        life = Life(tool, runs, restored=life.restored, is_unreachable=life.is_unreachable or chance.random() < 0.2)
+        after = judge(life)
+        assert all(now <= then for now, then in zip(after, before, strict=True)), runs
+        before = after
+
+
+@pytest.mark.parametrize("tool", TOOLS)
+def test_only_the_private_site_names_a_backups_login_and_first_point(tool):
+    facts = read_objects(Life(tool, ["good"] * 3).list_objects())
+    pages = render_pages(facts)
+    assert re.search(r"Secrets to create by hand.*: \w+/attic-login", read_text(pages["dependencies"]))
+    assert ", for backups" in str(pages)
+    first_point = f"recoverable back to {find_night(2):%-d %b}"
+    assert (first_point in read_text(pages["applications/shop"])) == (tool == "CloudNativePG")
+    assert not re.search("attic|recoverable back", str(render_pages(public(facts), "public")))
+
+
+def test_deleting_the_schedule_silences_no_warning():
+    objects = Life("Longhorn", ["skipped"] * 5 + ["good"]).list_objects()
+    pages = render_pages(read_objects(each for each in objects if each["kind"] != "RecurringJob"))
+    assert read_texts(pages["applications"], ".kf-app__remark") == ["No recent backup"]
+
+
+def test_the_example_answers_what_a_restore_asks():
+    facts = read_example()
+    pages = render_pages(facts)
+    first = read_texts(pages["dependencies"], ".kf-rebuild li")[0]
+    assert all(f"{each.namespace}/{each.name}" in first for each in facts.sealed_secrets.known)
+    assert re.search(r"the chart cilium \S+ from https://helm.cilium.io", first)
+    assert re.search(r"Application root \(https://\S+, \w+, \S+\)", first)
+    assert "schematic 5f1c0d9a" in read_text(pages["architecture"])
+    assert re.search("deleted with its PVC.*Self-heal On", read_text(pages["applications/immich"]))
+    order = [member.name for stage in list_stages(facts) for member in stage.applications]
+    assert order.index("gateway-api") < order.index("longhorn")
+    assert len(read_texts(pages["dependencies"], ".kf-rebuild > ol a")) == len(order)
+    assert "See the order for a rebuild" in pages["delivery"]
