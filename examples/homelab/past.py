@@ -57,7 +57,7 @@ GONE = {"miniflux": ("2026-08-20", "Healthy network")}
 SWAYING = {"cpu.usage": 0.015, "memory.usage": 0.02, "disk.usage": 0.004}
 """Measures with daily noise, and its size."""
 RESULTS = {
-    "backups.recovery_point@vaultwarden": (420, 540),
+    "backups.recovery_point@paperless-ngx": (420, 540),
     "databases.replication_lag": (0.12, 0.6),
     "delivery.deployments": (54, 66),
     "delivery.lead_time": (9, 13),

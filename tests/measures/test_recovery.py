@@ -146,7 +146,7 @@ def test_application_has_the_values_of_its_own_volumes_and_databases():
     assert measured["databases.recovery_point@authentik"].text == "5\u00a0min"
     assert measured["databases.replication_lag@forgejo"].value.missing == "no database has a replica"
     assert measured["databases.replication_lag@immich"].value < measured["databases.replication_lag"].value
-    assert measured["backups.recovery_point@vaultwarden"].text.startswith("1\u00a0d 8\u00a0h")
+    assert measured["backups.recovery_point@paperless-ngx"].text.startswith("1\u00a0d 8\u00a0h")
 
 
 @pytest.mark.parametrize(

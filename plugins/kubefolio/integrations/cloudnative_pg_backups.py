@@ -259,7 +259,9 @@ class _History:
         for run in runs:
             time = run.completed_at or run.created_at
             if time and run.phase == "completed":
-                place = folder if run.method == "plugin" else run.store
+                # The plugin's Backup doesn't name its folder, and a restored database usually gets another one.
+                is_own = not database.created_at or time >= database.created_at
+                place = folder if run.method == "plugin" and is_own else run.store
                 yield _Attempt(time, Reference.to("Backup", run), by_method.get(run.method, built_in), place)
             elif time and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
                 yield _Attempt(time, Reference.to("Backup", run), None)
@@ -340,7 +342,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         gap = find_gap(facts.database_backup_runs, facts.object_stores, namespace=claim.namespace)
         if gap and (database.archives or gap.cause != "not-recorded"):
             yield BackupDoubt(gap, claim.namespace, claim.name)
-        crons = _list_crons(facts, database)
+        crons = {each: _list_crons(facts, database, of_snapshots=each) for each in (True, False)}
         first_point = history.find_first_point(database)
         for attempt in history.of(database):
             destination = attempt.destination
@@ -367,18 +369,19 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
                     store=attempt.store,
                     is_snapshot=attempt.destination == "snapshot",
-                    crons=crons,
+                    crons=crons[attempt.destination == "snapshot"],
                     recoverable_since=first_point if is_with_archive else None,
                 )
                 is_older = database.created_at and attempt.at < database.created_at
                 yield BackupDoubt(_OLDER, claim.namespace, claim.name, copy) if is_older else copy
 
 
-def _list_crons(facts: FactSet, database: Database) -> tuple[str, ...] | None:
+def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tuple[str, ...] | None:
     if facts.database_backups.gap(database.namespace):
         return None
     schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
-    return tuple(each.cron for each in schedules if each.database == database.name)
+    own = (each for each in schedules if each.database == database.name)
+    return tuple(each.cron for each in own if (each.method == "volumeSnapshot") == of_snapshots)
 
 
 def _find_archive_end(facts: FactSet, database: Database, backed_up_at: datetime) -> datetime | None:

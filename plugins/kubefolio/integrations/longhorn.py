@@ -123,6 +123,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         if volume is None or volume.last_backup_at is None:
             continue
         targets = [target for target in all_targets if volume.backup_target in ("", target.name)]
+        crons = tuple(str(job.cron) for job in jobs if _covers(job, volume))
         is_available = any(target.available for target in targets)
         copy = BackupCopy(
             by="Longhorn",  # the volume doesn't say which job made it, if any did
@@ -134,10 +135,10 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             is_by_name=False,
             name=volume.last_backup,
             store=targets[0].store if len(targets) == 1 else None,
-            crons=None if facts.longhorn_jobs.gap() else tuple(str(job.cron) for job in jobs if _covers(job, volume)),
-            is_unreachable=bool(targets) and not is_available,
+            crons=crons if crons or not facts.longhorn_jobs.gap() else None,
+            is_unreachable=not is_available if targets else not facts.longhorn_backup_targets.gap(),
         )
-        reason = facts.longhorn_backup_targets.gap() or UNAVAILABLE
+        reason = UNAVAILABLE if targets else facts.longhorn_backup_targets.gap() or UNAVAILABLE
         yield copy if is_available else BackupDoubt(reason, claim.namespace, claim.name, copy)
 
 

@@ -1,6 +1,7 @@
 """VolSync: copies of single volumes."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime
 
@@ -27,19 +28,21 @@ _EMPTY = Missing("VolSync found the volume empty, and saved nothing in its last 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield the last successful copy of each ReplicationSource."""
+    counts = Counter((source.namespace, source.claim) for source in seen(facts.replication_sources))
     for source in seen(facts.replication_sources):
+        unscheduled = () if source.is_manual else None
         if source.found_empty is True:
             yield BackupDoubt(_EMPTY, source.namespace, source.claim)
         elif source.completed_at:
             yield BackupCopy(
-                by="VolSync",
+                by=f"VolSync {source.name}" if counts[source.namespace, source.claim] > 1 else "VolSync",
                 last=source.completed_at,
                 tool="VolSync",
                 claim=(source.namespace, source.claim),
                 evidence=(Reference.to("ReplicationSource", source),),
                 name=source.snapshot,
                 store=source.store,
-                crons=(source.cron,) if source.cron else None,
+                crons=(source.cron,) if source.cron else unscheduled,
             )
 
 
@@ -121,6 +124,7 @@ INTEGRATION = Integration(
             "volsync.backube/v1alpha1 ReplicationSource",
             claim="spec.sourcePVC",
             cron=convert(_read_cron, "spec.trigger.schedule", "spec.trigger.manual"),
+            is_manual=convert(bool, "spec.trigger.manual", types=[str]),
             paused="spec.paused",
             retention=convert(
                 _read_retention, *(f"spec.restic.retain.{rule}" for rule in _RETENTION), types=list(_RETENTION.values())

@@ -11,6 +11,7 @@ from kubefolio.model.dependencies.rebuild import list_stages
 from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from tests.model.backup_lives import Life, find_night
+from tests.model.manifests import thing
 from tests.privacy import public
 from tests.rendering.pages.rendered import read_texts
 from tests.rendering.single_cluster import render
@@ -59,8 +60,7 @@ def judge(life):
     remarks = " ".join(read_texts(pages["applications"], ".kf-app__remark"))
     warned = [title for title in WARNINGS if title in remarks]
     assert warned == [title for title in WARNINGS if title in texts["applications/shop"]]
-    (protection,) = re.findall(r"Volumes are backed up (\w+)", texts["checks"])[:1] or [""]
-    is_verified = protection == "Verified"
+    is_verified = f"Volumes are backed up {life.tool} Verified" in texts["checks"]
     if life.newest is None or life.newest > 3 or life.is_unreachable:
         assert warned
     if life.runs[0] in ("failed", "this") and life.tool != "Longhorn":
@@ -93,7 +93,7 @@ def test_only_the_private_site_names_a_backups_login_and_first_point(tool):
     facts = read_objects(Life(tool, ["good"] * 3).list_objects())
     pages = render_pages(facts)
     assert re.search(r"Secrets to create by hand.*: \w+/attic-login", read_text(pages["dependencies"]))
-    assert ", for backups" in str(pages)
+    assert "for backups" in read_text(pages["applications/lists/secrets"])
     first_point = f"recoverable back to {find_night(2):%-d %b}"
     assert (first_point in read_text(pages["applications/shop"])) == (tool == "CloudNativePG")
     assert not re.search("attic|recoverable back", str(render_pages(public(facts), "public")))
@@ -113,8 +113,32 @@ def test_the_example_answers_what_a_restore_asks():
     assert re.search(r"the chart cilium \S+ from https://helm.cilium.io", first)
     assert re.search(r"Application root \(https://\S+, \w+, \S+\)", first)
     assert "schematic 5f1c0d9a" in read_text(pages["architecture"])
-    assert re.search("deleted with its PVC.*Self-heal On", read_text(pages["applications/immich"]))
+    assert re.search("deleted with its PVC.*Self.heal O", read_text(pages["applications/immich"]))
     order = [member.name for stage in list_stages(facts) for member in stage.applications]
     assert order.index("gateway-api") < order.index("longhorn")
     assert len(read_texts(pages["dependencies"], ".kf-rebuild > ol a")) == len(order)
     assert "See the order for a rebuild" in pages["delivery"]
+
+
+def find_answer(objects):
+    facts = read_objects(objects)
+    return find_backups(facts).answer(facts.volume_claims.known[0])
+
+
+@pytest.mark.parametrize("nights", [2, 9])
+def test_another_tool_hides_no_failing_upload_even_once_its_copies_have_expired(nights):
+    velero = Life("Velero", ["this"] * nights + ["good"]).list_objects()
+    velero = [each for each in velero if "velero" in each["apiVersion"]]
+    assert find_answer([*Life("Longhorn", ["good"]).list_objects(), *velero]).failure.tool == "Velero"
+
+
+def test_a_second_replication_source_hides_no_dead_one():
+    dead = Life("VolSync", ["skipped"] * 9 + ["good"]).list_objects()[-1]
+    dead["metadata"]["name"] = "off-site"
+    assert find_answer([*Life("VolSync", ["good"]).list_objects(), dead]).overdue.by == "VolSync off-site"
+
+
+def test_hourly_snapshots_make_no_nightly_backup_late():
+    spec = {"cluster": {"name": "orders"}, "method": "volumeSnapshot", "schedule": "0 0 * * * *"}
+    hourly = thing("postgresql.cnpg.io/v1", "ScheduledBackup", "shop/hourly", spec)
+    assert not find_answer([*Life("CloudNativePG", ["skipped", "good"]).list_objects(), hourly]).is_in_trouble

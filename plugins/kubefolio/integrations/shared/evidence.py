@@ -83,7 +83,9 @@ class BackupRun:
     is_archiving: bool = False
     """Whether it's a database's continuous archiving, which has been failing since `ended_at`."""
     by: str = ""
-    """Its schedule as in `BackupCopy.by`, if that still exists."""
+    """Its schedule as in `BackupCopy.by`, unless another has replaced that."""
+    failed_claims: frozenset[ClaimKey] = frozenset()
+    """The claims that it tried to save, and couldn't."""
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:

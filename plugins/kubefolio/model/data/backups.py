@@ -130,9 +130,9 @@ class Backups:
         if key not in self._answers:
             doubts = self._doubted.get(key, [])
             certain = self.copies_of(claim)
-            # Once a restored volume has a backup of its own, the one that it came from is no news.
-            doubted = (each.copy for each in doubts if each.copy and (each.copy.is_unreachable or not certain))
-            copies = sorted(_select_latest([*certain, *doubted]), key=lambda copy: copy.last, reverse=True)
+            known = _select_latest([*certain, *(each.copy for each in doubts if each.copy)])
+            known.sort(key=lambda copy: copy.last, reverse=True)
+            copies = [copy for copy in known if not _is_superseded(copy, certain)]
             doubt = next((each.reason for each in doubts if each.copy is None or each.copy in copies), None)
             failure = self._failures.get(key) or self._find_failed_run(claim, copies)
             self._answers[key] = BackupAnswer(tuple(copies), doubt, failure, self._find_overdue(copies))
@@ -141,17 +141,19 @@ class Backups:
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
         """Return the last run of a schedule for a PVC's namespace, if that failed and lacks the volume."""
         last_runs: dict[str, BackupRun] = {}
+        schedules = {copy.by for copy in copies}  # an alias doesn't match a schedule's pattern
         for run in self._runs:
-            if run.by not in last_runs and run.covers(claim.namespace):
+            if run.by not in last_runs and (run.by in schedules or run.covers(claim.namespace)):
                 last_runs[run.by] = run
         for position, run in enumerate(last_runs.values()):
+            own = [copy for copy in copies if copy.by == run.by]
             of_tool = [copy for copy in copies if copy.tool == run.tool]
-            own = [copy for copy in of_tool if copy.by == run.by] or of_tool
-            if run.is_complete or (own and own[0].last >= run.ended_at):
+            if run.is_complete or any(copy.last >= run.ended_at for copy in own or of_tool):
                 continue
-            # Where another tool saves the volumes, this one's errors are about something else.
-            is_about_others = copies and run.is_partial
-            if own or (position == 0 and not is_about_others):
+            if own or (claim.namespace, claim.name) in run.failed_claims:
+                return run
+            # Where something else saves the volume, errors that don't name it are about others.
+            if position == 0 and not (copies and run.is_partial):
                 return run
         return None
 
@@ -235,6 +237,12 @@ def list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store]]:
     """Yield each object that says where backups go, with that place."""
     for kind, field in _WITH_STORES.items():
         yield from ((Reference.to(kind, each), each.store) for each in seen(getattr(facts, field)) if each.store)
+
+
+def _is_superseded(copy: BackupCopy, certain: Sequence[BackupCopy]) -> bool:
+    """Return whether a doubtful copy is no news: it's from before a restore, or from a target that was given up."""
+    is_doubtful = copy.crons == () if copy.is_unreachable else copy not in certain
+    return is_doubtful and any(other.last > copy.last for other in certain)
 
 
 def _select_latest(copies: Iterable[BackupCopy]) -> list[BackupCopy]:

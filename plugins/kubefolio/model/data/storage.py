@@ -101,7 +101,8 @@ class Stored:
 
 def date_backups(volumes: Iterable[Stored]) -> datetime | None:
     """Return the date for several volumes: the last backup of the one that has waited longest, of those with any."""
-    return min((volume.answer.copies[0].last for volume in volumes if volume.answer.copies), default=None)
+    copied = (volume for volume in volumes if volume.answer.copies)
+    return min((volume.last_backup or volume.answer.copies[0].last for volume in copied), default=None)
 
 
 def name_class(claim: VolumeClaim) -> str:

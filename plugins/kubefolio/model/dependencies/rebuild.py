@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.delivery import APPLICATION_KINDS, GitopsApplication
+from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
@@ -147,8 +147,13 @@ def list_roots(facts: FactSet) -> list[GitopsApplication | DeclaredApplication]:
     units = seen(facts.argocd_applications, facts.flux_kustomizations)
     if not units:
         declared = seen(facts.declared_applications)
-        return [unit for unit in declared if unit.role in ("app-of-apps", "kustomization") and not unit.parent]
+        return [
+            unit
+            for unit in declared
+            if unit.role in ("app-of-apps", "kustomization") and unit.parent in ("", "bootstrap")
+        ]
     children = {identify(unit): {(each.kind, each.namespace, each.name) for each in unit.objects} for unit in units}
     managed = {child for key, own in children.items() for child in own if child != key}  # a root may sync itself
-    parents = (unit for unit in units if any(each.kind in APPLICATION_KINDS for each in unit.objects))
-    return [unit for unit in parents if identify(unit) not in managed and not unit.owner]
+    by_hand = [unit for unit in units if identify(unit) not in managed and not unit.owner]
+    by_hand.sort(key=lambda unit: not unit.is_parent)
+    return list(by_hand)

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from kubefolio.core.language import mark
 from kubefolio.facts.details import ConfigUse, Purpose
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import IstioGateway
 from kubefolio.facts.reference import (
@@ -92,29 +93,37 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
     makers = _index_makers(scope.facts)
     used = index_uses(scope)
     made = [key for key in (*makers, *scope.files) if key[0] in ("Secret", "ConfigMap") and key[2]]
-    for_backups = defaultdict[Key, list[Line]](list)
+    for_backups = defaultdict[Key, dict[Key, Line]](dict)
     for owner, store in list_stores(scope.facts):
+        line = Line((Term(owner.kind), owner.name), mark("{0} {1}, for backups"), audience="private")
         for secret in store.secrets:
-            line = Line((Term(owner.kind), owner.name), mark("{0} {1}, for backups"), audience="private")
-            for_backups["Secret", owner.namespace, secret].append(line)
+            for_backups["Secret", owner.namespace, secret][owner.kind, owner.namespace, owner.name] = line
     for key in dict.fromkeys((*used, *made, *for_backups)):
         uses = used.get(key, [])
         # Without a known user, it may be a hidden application's.
-        subject = describe_used(scope, key, uses) if uses else scope.describe(key, makers[key], "private")
+        subject = (
+            describe_used(scope, key, uses)
+            if uses
+            else scope.describe(key, (*makers[key], *for_backups[key]), "private")
+        )
         for maker in makers[key]:
             subject = subject._replace(file=scope.files.get(maker, subject.file))
         lines = dict.fromkeys(_describe_use(scope, user, use) for user, use in uses)
-        yield _Entry(subject, key[0], makers[key], (*lines, *for_backups.get(key, ())), key in scope.hashed)
+        yield _Entry(subject, key[0], makers[key], (*lines, *for_backups[key].values()), key in scope.hashed)
 
 
 def list_unmade(facts: FactSet) -> Iterator[str]:
     """Yield the Secrets in use that no SealedSecret, ExternalSecret or Certificate makes, those of backups first."""
+    if find_gap(facts.sealed_secrets, facts.external_secrets, facts.certificates, tolerate={"not-configured"}):
+        return
     for scope in list_scopes(facts):
-        makers = _index_makers(scope.facts)
+        made = {*_index_makers(scope.facts), *scope.files}
+        for database in seen(scope.facts.databases):  # CloudNativePG's own
+            made.update(("Secret", database.namespace, f"{database.name}-{role}") for role in ("app", "superuser"))
         stores = list_stores(scope.facts)
         logins = [("Secret", owner.namespace, secret) for owner, store in stores for secret in store.secrets]
         for key in (*logins, *sorted(index_uses(scope))):
-            if key[0] == "Secret" and key not in makers and key not in scope.files:
+            if key[0] == "Secret" and key not in made:
                 yield "/".join(key[1:])
 
 

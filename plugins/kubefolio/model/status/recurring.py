@@ -78,8 +78,8 @@ def _bound_interval(schedule: str) -> timedelta | None:
         case ["@every", span] if hours := re.fullmatch(r"(\d{1,5})h(?:0m(?:0s)?)?", span):
             return int(hours[1]) * _HOUR
         case [*_zone, minute, hour, day, "*" | "?", weekday]:
-            if day not in ("*", "?"):
-                return 31 * _DAY
+            if day not in ("*", "?", "*/1"):
+                return _count_step(day, otherwise=31) * _DAY
             if weekday not in ("*", "?"):
                 return 7 * _DAY
             if hour not in ("*", "?"):

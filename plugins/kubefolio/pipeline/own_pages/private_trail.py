@@ -72,7 +72,7 @@ class Trail(msgspec.Struct):
         if not (self.by_path or now.private):
             return
         public = {blob for path, blob in before.blobs.items() if path not in self.by_path or path in before.published}
-        for path, _ in self.overwritten.items() & now.blobs.items():
+        for path, _ in self.overwritten.items() & (now.blobs.items() - before.blobs.items()):
             del self.overwritten[path]
             if self.by_path[path] != path:
                 del self.by_path[path]

@@ -150,8 +150,7 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
         return Note(sentence("Flux enforces this order."), text)
     generators = [name for name in map(_name_generator, applications) if name]
     parent = find_main_parent(world.facts)
-    has_one_parent = parent != NO_PARENT and all(parent in index_waves(world.facts)[each] for each in applications)
-    if not generators and not has_one_parent:
+    if not generators and parent == NO_PARENT:
         text = sentence("A sync wave only orders what one Application syncs, and none syncs these together.")
         return Note(sentence("Argo CD doesn't enforce this order."), text)
     if not generators:
@@ -159,6 +158,11 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
             "Whether it waits until each one is healthy depends on the health check for Applications in argocd-cm, "
             "which isn't read."
         )
+        if outside := [each for each in applications if parent not in index_waves(world.facts)[each]]:
+            names = link_some(world, outside, DELIVERY, MAX_ON_LOW_FLOOR)
+            text += " " + sentence(
+                "That doesn't hold for {names}, which the same Application doesn't sync.", names=names
+            )
         return Note(sentence("Argo CD creates them in this order."), text)
     is_progressive = {str(generator.name): generator.rolling_sync for generator in list_generators(world.facts)}
     if all(is_progressive.get(name) for name in generators):

@@ -2,16 +2,20 @@
 
 from collections.abc import Iterable, Iterator
 
+from markupsafe import Markup
+
 from kubefolio.core.language import mark, tr
 from kubefolio.facts.merge import seen
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
 from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_roots, list_secret_keepers
+from kubefolio.model.reference.scope import list_scopes
 from kubefolio.model.reference.secrets import list_unmade
+from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import format_chart, join_known, name_first
+from kubefolio.rendering.pages.parts import format_chart, join_known
 
-_MAX_NAMED = 20
+_MAX_NAMED = 60
 _SECRET_KEYS: dict[SecretKeeper, str] = {
     "sealed-secrets": mark("The key of Sealed Secrets"),
     "sops": mark("The key of SOPS"),
@@ -24,17 +28,20 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
 
     def name(what: str, things: Iterable[str]) -> str:
         names = list(dict.fromkeys(things)) if world.site.is_private else []
-        return f"{what}: {name_first(names, _MAX_NAMED)}" if names else what
+        if names[_MAX_NAMED:]:
+            names[_MAX_NAMED:] = [tr("and {count} more", count=len(names) - _MAX_NAMED)]
+        return encode(what) + ": " + Markup(", ").join(map(encode, names)) if names else what  # one text would be cut
 
     if world.site.is_private and first.is_foundation:
         yield name(tr("To install first, unless the cluster comes with it"), _name_charts(first))
     if any(application.gitops or application.declared for application in world.application_pages):
         yield name(tr("Access to the Git repository"), _name_roots(world))
     if world.site.shows_audit:  # these are protections
-        sealed = [f"{each.namespace}/{each.name}" for each in seen(world.facts.sealed_secrets)]
-        stores = [each.store for each in seen(world.facts.external_secrets) if isinstance(each.store, str)]
+        read = [scope.facts for scope in list_scopes(world.facts)] if world.site.is_private else []
+        sealed = [f"{each.namespace}/{each.name}" for facts in read for each in seen(facts.sealed_secrets)]
+        stores = [each.store for facts in read for each in seen(facts.external_secrets) if isinstance(each.store, str)]
         for keeper in list_secret_keepers(world.facts):
-            if keeper == "sealed-secrets" and sealed and world.site.is_private:
+            if keeper == "sealed-secrets" and sealed:
                 yield name(tr("The key of Sealed Secrets. Without it, seal these again"), sealed)
             else:
                 yield name(tr(_SECRET_KEYS[keeper]), filter(None, stores) if keeper == "external-secrets" else ())
@@ -57,14 +64,22 @@ def _name_charts(stage: Stage) -> Iterator[str]:
 
 
 def _name_roots(world: World) -> Iterator[str]:
-    """Yield each root with its repository, branch and path; without a root, the repositories that are in use."""
+    """Yield each root with its repository, branch and path; without a root, the ApplicationSets."""
     roots = list_roots(world.facts)
+    read = next((each.remote or each.url for each in seen(world.facts.repository)), "")
     for root in roots:
-        for source in (source for source in root.sources if not source.chart):
-            place = join_known(source.repository, source.revision, source.path or "/")
+        for source in root.sources:
+            place = join_known(source.repository or read, source.revision, source.chart or source.path or "/")
             yield f"{root.kind} {root.name} ({place})"
-    for unit in () if roots else seen(world.facts.argocd_applications):
-        yield from (source.repository for source in unit.sources if source.repository and not source.chart)
+    if roots:
+        return
+    in_cluster = [
+        (f"ApplicationSet {unit.owner}", unit.sources) for unit in seen(world.facts.argocd_applications) if unit.owner
+    ]
+    in_git = [(unit.parent.replace("/", " "), unit.sources) for unit in seen(world.facts.declared_applications)]
+    for parent, sources in in_cluster or in_git:
+        if parent.startswith("ApplicationSet"):
+            yield from (f"{parent} ({join_known(each.repository, each.revision)})" for each in sources if each.path)
 
 
 def _name_stores(world: World) -> Iterator[str]:
