@@ -38,7 +38,7 @@ def test_an_application_with_an_expired_certificate_is_not_all_good(hours_ago, r
 
 
 def test_a_degraded_volume_shows_in_the_private_list_and_fails_its_check():
-    assert record_of(degraded_shop()).remarks == ("A volume lacks replicas",)
+    assert record_of(degraded_shop()).remarks == ("A volume lacks replicas", "No off-cluster backup")
     checks = read_page(degraded_shop(), "checks")
     assert "Fails for 1" in checks
     assert "1 protection fails" in checks

@@ -120,8 +120,10 @@ def owner(kind: str, name: str) -> dict[str, Any]:
     return {"kind": kind, "name": name, "controller": True}
 
 
-def test_last_backup_ignores_failed_ones() -> None:
-    drawn = views()["immich"].slice
+def test_a_partly_failed_backup_only_counts_for_the_volumes_that_it_saved() -> None:
+    saved = views()["immich"].slice.copy
+    assert (saved.last, saved.note) == ("22 Nov, 03:44", "")
+    drawn = views()["paperless-ngx"].slice
     assert drawn
     assert drawn.copy
     assert (drawn.copy.last, drawn.copy.note) == ("21 Nov, 03:41", "22 Nov: not complete")

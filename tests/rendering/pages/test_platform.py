@@ -110,7 +110,7 @@ def test_backups_inside_the_cluster_do_not_count() -> None:
     near = msgspec.structs.replace(facts.longhorn_backup_targets.known[0], available=False)
     away = Storage(facts).of(facts.volume_claims.known[0])
     home = Storage(msgspec.structs.replace(facts, longhorn_backup_targets=found(near))).of(facts.volume_claims.known[0])
-    assert [one.by for one in away.backups] == ["Longhorn nightly", "Velero nightly"]
+    assert [one.by for one in away.backups] == ["Longhorn", "Velero nightly"]
     assert [one.by for one in home.backups] == ["Velero nightly"]
 
 

@@ -73,7 +73,10 @@ BACKUPS = {
     "Longhorn with a login": (longhorn("s3://ada:swordfish@attic/lab"), "in s3://…@attic/lab"),
     "Longhorn on NFS": (longhorn("nfs://attic:/lab?nfsOptions=soft"), "in nfs://attic:/lab…"),
     "VolSync": (volume() + volsync("Successful"), f"VolSync; 0ff74383; {TIME}; see the Secret attic-keys"),
-    "VolSync after a failure": (volume() + volsync("Failed"), f"{TIME}, name not known; see the Secret attic-keys"),
+    "VolSync after a failure": (
+        volume() + volsync("Failed"),
+        f"{TIME}, name not known; see the Secret attic-keys; The last run of VolSync failed; {TIME}",
+    ),
     "K8up": (volume() + tools.k8up(URL), f"K8up; a; {TIME}; in s3:{SHOWN_URL}/b"),
     "kopiur on S3": (
         volume() + kopiur(s3={"bucket": "attic", "prefix": "lab/", "endpoint": URL}),

@@ -159,7 +159,8 @@ class Backups:
 
     def _find_overdue(self, copies: Sequence[BackupCopy]) -> BackupCopy | None:
         if copies and all(copy.crons == () for copy in copies):
-            return copies[0] if has_missed_runs(_UNSCHEDULED, copies[0].last, self._now) else None
+            saved_until = copies[0].replays_until or copies[0].last
+            return copies[0] if has_missed_runs(_UNSCHEDULED, saved_until, self._now) else None
         for copy in {copy.by: copy for copy in reversed(copies)}.values():
             if any(has_missed_runs(cron, copy.last, self._now) for cron in copy.crons or ()):
                 return copy

@@ -20,6 +20,7 @@ from kubefolio.model.data.storage import date_backups
 from kubefolio.model.dependencies.rebuild import Stage, list_circles, list_stages
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.stack import GROUPS
+from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.dependencies.belongings import list_belongings
@@ -73,8 +74,6 @@ def plan_rebuild(world: World) -> Rebuild | None:
         return None
     shown = stages if world.site.is_private else stages[:MAX_STEPS]
     room = MAX_LINKS if len(world.application_pages) <= MAX_LINKS else MAX_LINKS // len(shown)
-    if world.site.is_private:  # people work through it
-        room = len(world.application_pages)
 
     with_gaps = list(world.application_pages) if world.site.shows_gaps else []
     by_hand = [application for application in with_gaps if not (application.gitops or application.declared)]
@@ -109,7 +108,10 @@ def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:
             age = max(world.observed_at - oldest, timedelta())
             data = tr("Backups up to {span} old", span=describe_minutes(age.total_seconds() / 60))
     title = _name_foundation(members) if stage.is_foundation else _name_stage(world, members)
-    return RebuildStep(title, link_some(world, members, DEPENDENCIES, room), data, lost)
+    names = link_some(world, members, DEPENDENCIES, room)
+    if world.site.is_private and members[room:]:  # people work through all of them, but links would make the page large
+        names = Markup(", ").join(encode(member.short_name) for member in members)
+    return RebuildStep(title, names, data, lost)
 
 
 def _number_namesakes(steps: Sequence[RebuildStep]) -> Iterator[RebuildStep]:
