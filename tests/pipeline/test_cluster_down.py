@@ -129,7 +129,7 @@ def test_each_command_that_reads_the_cluster_writes_the_same_copy(tmp_path, read
     site.succeed(*command.split())
     home.refused = "/"
     assert set(read(3, sources=home.sources)) == {"okapi"}
-    (file,) = cache_folder().glob("last/*/*.json")
+    (file,) = cache_folder().glob("last/*/cluster*.json")
     assert [stat.S_IMODE(path.stat().st_mode) for path in (file, file.parent)] == [0o600, 0o700]
 
 
@@ -166,7 +166,7 @@ def test_the_notice_has_the_date_of_the_oldest_data(read, home):
     read(3, sources=home.sources, is_serving=False)
     home.refused = "/"
     read(4, sources=home.sources)
-    (file,) = cache_folder().glob("last/*/*.json")
+    (file,) = cache_folder().glob("last/*/cluster*.json")
     facts = read_snapshot(file)
     assert "2 Jan 2026" in build_notices(facts, Site())[0].replace("\N{NO-BREAK SPACE}", " ")
     assert "3 Jan 2026" in build_notices(facts, Site(), ("pods",))[0].replace("\N{NO-BREAK SPACE}", " ")
@@ -175,12 +175,12 @@ def test_the_notice_has_the_date_of_the_oldest_data(read, home):
 def test_a_build_in_ci_keeps_nothing(read, home, monkeypatch):
     monkeypatch.setenv("CI", "true")
     assert read(2, sources=home.sources, is_serving=False) == {"zebrabank": 2}
-    assert not list(cache_folder().glob("last/*/*.json"))
+    assert not list(cache_folder().glob("last/*/cluster*.json"))
 
 
 def test_what_a_build_of_1_6_0_left_joins_the_copy(tmp_path, read, home):
     read(2, sources=home.sources)
-    (file,) = cache_folder().glob("last/*/*.json")
+    (file,) = cache_folder().glob("last/*/cluster*.json")
     older = file.read_bytes()
     read(3, sources=home.sources)
     find_last_data(tmp_path / "site").mkdir()
@@ -189,7 +189,7 @@ def test_what_a_build_of_1_6_0_left_joins_the_copy(tmp_path, read, home):
     os.utime(file, (0, 0))
     home.refused = "/"
     assert read(4, sources=home.sources) == {"zebrabank": 3}
-    assert list(cache_folder().glob("last/*/*.json")) == [file]
+    assert list(cache_folder().glob("last/*/cluster*.json")) == [file]
     assert read_snapshot(file).deployments.origin.observed_at.day == 3
 
 
@@ -230,7 +230,7 @@ def test_a_kind_that_the_role_has_lost_is_not_shown(read, home):
 
 def test_only_the_owner_reads_the_data_and_a_damaged_copy_is_replaced(read, home):
     read(2, sources=home.sources)
-    (file,) = cache_folder().glob("last/*/*.json")
+    (file,) = cache_folder().glob("last/*/cluster*.json")
     assert [stat.S_IMODE(path.stat().st_mode) for path in (file, file.parent)] == [0o600, 0o700]
     file.write_text("{")
     home.refused = "/"
