@@ -69,11 +69,11 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
     findings = []
     for problem in rehearsal.log.reported:
         finding = replace(parse_error(problem.text), area="Pages")
+        # Git's plugins warn of a page until it's committed, so also in a hook.
+        is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
-        elif (
-            problem.text.startswith("[git-") or EITHER_WAY in problem.text
-        ):  # Git's plugins warn of a page until it's committed, so also in a hook
+        elif is_about_git or EITHER_WAY in problem.text:
             findings.append(replace(finding, level="warning"))
         elif problem.stops(STRICT):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))

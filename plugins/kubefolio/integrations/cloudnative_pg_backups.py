@@ -381,7 +381,7 @@ def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tu
         return None
     schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
     own = (each for each in schedules if each.database == database.name)
-    return tuple(each.cron for each in own if (each.method == "volumeSnapshot") == of_snapshots)
+    return tuple(each.cron for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots)
 
 
 def _find_archive_end(facts: FactSet, database: Database, backed_up_at: datetime) -> datetime | None:

@@ -142,3 +142,16 @@ def test_hourly_snapshots_make_no_nightly_backup_late():
     spec = {"cluster": {"name": "orders"}, "method": "volumeSnapshot", "schedule": "0 0 * * * *"}
     hourly = thing("postgresql.cnpg.io/v1", "ScheduledBackup", "shop/hourly", spec)
     assert not find_answer([*Life("CloudNativePG", ["skipped", "good"]).list_objects(), hourly]).is_in_trouble
+
+
+def test_an_application_set_is_named_beside_an_application_that_was_applied_by_hand():
+    def application(name, **metadata):
+        source = {"repoURL": f"https://git.example.org/{name}", "targetRevision": "main", "path": "app"}
+        spec = {"source": source, "destination": {"name": "in-cluster", "namespace": name}}
+        return thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec, **metadata)
+
+    owners = [{"kind": "ApplicationSet", "name": "apps", "controller": True}]
+    pages = render_pages(read_objects([application("lone"), application("shop", ownerReferences=owners)]))
+    first = read_texts(pages["dependencies"], ".kf-rebuild li")[0]
+    assert "Application lone (https://git.example.org/lone, main, app)" in first
+    assert "ApplicationSet apps (https://git.example.org/shop, main)" in first

@@ -36,7 +36,7 @@ _WITH_STORES = {
     "ReplicationSource": "replication_sources",
 }
 _UNSCHEDULED = "@daily"
-"""What a volume is held to without any schedule, so that deleting one silences no warning."""
+"""What a volume is held to without any schedule, so that deleting one silences no warning. Archived WAL counts."""
 
 
 @frozen
@@ -141,7 +141,7 @@ class Backups:
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
         """Return the last run of a schedule for a PVC's namespace, if that failed and lacks the volume."""
         last_runs: dict[str, BackupRun] = {}
-        schedules = {copy.by for copy in copies}  # an alias doesn't match a schedule's pattern
+        schedules = {copy.by for copy in copies if copy.crons != ()}  # an alias doesn't match a schedule's pattern
         for run in self._runs:
             if run.by not in last_runs and (run.by in schedules or run.covers(claim.namespace)):
                 last_runs[run.by] = run
@@ -161,7 +161,7 @@ class Backups:
         if copies and all(copy.crons == () for copy in copies):
             saved_until = copies[0].replays_until or copies[0].last
             return copies[0] if has_missed_runs(_UNSCHEDULED, saved_until, self._now) else None
-        for copy in {copy.by: copy for copy in reversed(copies)}.values():
+        for copy in {(copy.by, copy.crons): copy for copy in reversed(copies)}.values():
             if any(has_missed_runs(cron, copy.last, self._now) for cron in copy.crons or ()):
                 return copy
         return None

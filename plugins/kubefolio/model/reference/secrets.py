@@ -114,12 +114,10 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
 
 def list_unmade(facts: FactSet) -> Iterator[str]:
     """Yield the Secrets in use that no SealedSecret, ExternalSecret or Certificate makes, those of backups first."""
-    if find_gap(facts.sealed_secrets, facts.external_secrets, facts.certificates, tolerate={"not-configured"}):
+    if find_gap(facts.sealed_secrets, facts.external_secrets, tolerate={"not-configured"}):
         return
     for scope in list_scopes(facts):
         made = {*_index_makers(scope.facts), *scope.files}
-        for database in seen(scope.facts.databases):  # CloudNativePG's own
-            made.update(("Secret", database.namespace, f"{database.name}-{role}") for role in ("app", "superuser"))
         stores = list_stores(scope.facts)
         logins = [("Secret", owner.namespace, secret) for owner, store in stores for secret in store.secrets]
         for key in (*logins, *sorted(index_uses(scope))):

@@ -5,7 +5,9 @@ from collections.abc import Iterable, Iterator
 from markupsafe import Markup
 
 from kubefolio.core.language import mark, tr
+from kubefolio.facts.delivery import ApplicationSource
 from kubefolio.facts.merge import seen
+from kubefolio.facts.repository import DeclaredApplication, DeclaredSource
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
 from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_roots, list_secret_keepers
@@ -64,22 +66,28 @@ def _name_charts(stage: Stage) -> Iterator[str]:
 
 
 def _name_roots(world: World) -> Iterator[str]:
-    """Yield each root with its repository, branch and path; without a root, the ApplicationSets."""
+    """Yield each root with its repository, branch and path, and the ApplicationSets that no root syncs."""
     roots = list_roots(world.facts)
     read = next((each.remote or each.url for each in seen(world.facts.repository)), "")
     for root in roots:
         for source in root.sources:
-            place = join_known(source.repository or read, source.revision, source.chart or source.path or "/")
+            place = join_known(source.repository, source.revision, source.chart or source.path or "/")
+            if isinstance(root, DeclaredApplication) and not source.repository:  # its path may be in an artifact
+                place = join_known(read, root.file)
             yield f"{root.kind} {root.name} ({place})"
-    if roots:
-        return
-    in_cluster = [
-        (f"ApplicationSet {unit.owner}", unit.sources) for unit in seen(world.facts.argocd_applications) if unit.owner
-    ]
-    in_git = [(unit.parent.replace("/", " "), unit.sources) for unit in seen(world.facts.declared_applications)]
-    for parent, sources in in_cluster or in_git:
-        if parent.startswith("ApplicationSet"):
-            yield from (f"{parent} ({join_known(each.repository, each.revision)})" for each in sources if each.path)
+    units = seen(world.facts.argocd_applications)
+    synced = {each.name for unit in units for each in unit.objects if each.kind == "ApplicationSet"}
+    for unit in units:
+        if unit.owner and not (roots and unit.owner in synced):
+            yield from _name_generator(unit.owner, unit.sources)
+    for declared in () if roots or units else seen(world.facts.declared_applications):
+        kind, _, name = declared.parent.partition("/")
+        if kind == "ApplicationSet":
+            yield from _name_generator(name, declared.sources)
+
+
+def _name_generator(name: str, sources: Iterable[ApplicationSource | DeclaredSource]) -> Iterator[str]:
+    return (f"ApplicationSet {name} ({join_known(each.repository, each.revision)})" for each in sources if each.path)
 
 
 def _name_stores(world: World) -> Iterator[str]:
