@@ -12,9 +12,14 @@ from tests.comparisons import CASES
 from tests.compat.sites import SNAPSHOTS
 from tests.rendering.pages.test_metrics import show
 
+OF_PARTLY_FAILED_BACKUP = {"backups.recovery_point@vaultwarden", "gap bounds"}
+"""The example's last backup saved that volume, which earlier releases overlooked."""
 CORRECTED_LINES = {
     "d7011e83": {"traffic.requests", "backups.recovery_point@vaultwarden", "traffic.success_rate"},
-    "992b242e": {"traffic.success_rate"},
+    "992b242e": {"traffic.success_rate", "gap bounds"},
+    "ff11ec06": OF_PARTLY_FAILED_BACKUP,
+    "8bcec46a": OF_PARTLY_FAILED_BACKUP,
+    "38d7fde8": {*OF_PARTLY_FAILED_BACKUP, "snapshot format"},
 }
 
 

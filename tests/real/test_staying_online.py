@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import json
-import shutil
 from base64 import urlsafe_b64decode
 from hashlib import sha256
 
 import pytest
 
-from kubefolio.config.load import load_settings
 from kubefolio.facts.factset import cluster_of
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.publish.record import read_record
-from kubefolio.pipeline.reading.last_data import find_preview_data
+from kubefolio.pipeline.reading.last_data import list_last_data
 from tests.engines.sites import ENGINES, SmallSite
 from tests.real.conftest import PODS
 from tests.real.servers import faults
@@ -156,7 +154,8 @@ def test_a_failed_source_is_published_as_its_last_data_with_their_date(site, pro
     assert site.read("history.jsonl") == history
 
     config_file = site.folder / "mkdocs.yml"
-    shutil.rmtree(find_preview_data(config_file, load_settings(config_file).sources))
+    for file in list_last_data(config_file):
+        file.unlink()
     assert "The site has data that can't be read now" in site.refuse("build", "--no-strict", code=3)
 
     proxy.faults.clear()

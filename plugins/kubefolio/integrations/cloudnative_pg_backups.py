@@ -62,16 +62,29 @@ class _SecretKeyWire(Wire):
     name: str = ""
 
 
-_Credentials = dict[str, _SecretKeyWire | bool | None] | None
+class _S3Wire(Wire):
+    access_key_id: _SecretKeyWire | None = None
+    secret_access_key: _SecretKeyWire | None = None
+
+
+class _AzureWire(Wire):
+    connection_string: _SecretKeyWire | None = None
+    storage_account: _SecretKeyWire | None = None
+    storage_key: _SecretKeyWire | None = None
+    storage_sas_token: _SecretKeyWire | None = None
+
+
+class _GoogleWire(Wire):
+    application_credentials: _SecretKeyWire | None = None
 
 
 class BarmanWire(Wire):
     destination_path: str = ""
     endpoint_url: str = msgspec.field(name="endpointURL", default="")
     server_name: str = ""
-    s3_credentials: _Credentials = None
-    azure_credentials: _Credentials = None
-    google_credentials: _Credentials = None
+    s3_credentials: _S3Wire | None = None
+    azure_credentials: _AzureWire | None = None
+    google_credentials: _GoogleWire | None = None
 
 
 class WindowWire(Wire):
@@ -119,8 +132,8 @@ def _read_barman(barman: BarmanWire | None, cluster: str | None = "") -> Store |
     """Return the folder of a Cluster's server; without one, the folder of all servers."""
     if barman is None:
         return None
-    credentials = barman.s3_credentials or barman.azure_credentials or barman.google_credentials or {}
-    secrets = (key.name for key in credentials.values() if isinstance(key, _SecretKeyWire))
+    credentials = barman.s3_credentials or barman.azure_credentials or barman.google_credentials or _S3Wire()
+    secrets = (key.name for key in msgspec.structs.astuple(credentials) if key)
     return add_logins(read_store(barman.destination_path, barman.endpoint_url, barman.server_name or cluster), secrets)
 
 

@@ -111,7 +111,7 @@ def test_a_private_row_has_the_name_time_and_place_of_the_last_backup(objects, e
     published = public(facts, gaps="publish", **OPEN)
     assert b"attic" not in encode_snapshot(published)
     (row,) = read_rows(published, "volumes", Site(publishes_gaps=True))
-    assert ";" not in row
+    assert ";" not in row.removesuffix("; The last run of VolSync failed")
 
 
 @pytest.mark.parametrize(

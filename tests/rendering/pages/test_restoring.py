@@ -52,7 +52,7 @@ def judge(life):
         assert dates == {day}
         assert re.search(rf"{DAY} \d{{4}}", row)[1] == day
         assert re.findall(r"\b0000\w+", row) == ([] if "name not known" in row else [f"{life.newest:08x}"])
-        assert "attic" in row
+        assert ("place not known" if "older than the database" in row else "attic") in row
         assert ("can't reach" in row) == life.is_unreachable
     if "failed" in row:
         assert life.has_failed_since

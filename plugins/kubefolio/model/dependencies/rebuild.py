@@ -1,14 +1,14 @@
 """The order in which to restore a cluster's applications, and the dependency cycles that hinder a restore."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Literal
 
 from kubefolio.core.frozen import frozen
-from kubefolio.facts.delivery import GitopsApplication
+from kubefolio.facts.delivery import ApplicationSource, GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.facts.repository import DeclaredApplication, DeclaredSource
 from kubefolio.facts.software import plain
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.data.backups import find_backups
@@ -157,3 +157,17 @@ def list_roots(facts: FactSet) -> list[GitopsApplication | DeclaredApplication]:
     by_hand = [unit for unit in units if identify(unit) not in managed and not unit.owner]
     by_hand.sort(key=lambda unit: not unit.is_parent)
     return list(by_hand)
+
+
+def list_root_generators(facts: FactSet) -> Iterator[tuple[str, Sequence[ApplicationSource | DeclaredSource]]]:
+    """Yield each ApplicationSet that no root syncs, once with the sources of each of its Applications."""
+    has_roots = bool(list_roots(facts))
+    units = seen(facts.argocd_applications)
+    synced = {each.name for unit in units for each in unit.objects if each.kind == "ApplicationSet"}
+    for unit in units:
+        if unit.owner and not (has_roots and unit.owner in synced):
+            yield unit.owner, unit.sources
+    for declared in () if has_roots or units else seen(facts.declared_applications):
+        kind, _, name = declared.parent.partition("/")
+        if kind == "ApplicationSet":
+            yield name, declared.sources

@@ -112,6 +112,16 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
         yield _Entry(subject, key[0], makers[key], (*lines, *for_backups[key].values()), key in scope.hashed)
 
 
+def list_kept_by(keeper: str, facts: FactSet) -> Iterator[str]:
+    """Yield the SealedSecrets for `sealed-secrets`, and the stores for `external-secrets`."""
+    for scope in list_scopes(facts):
+        if keeper == "sealed-secrets":
+            yield from (f"{each.namespace}/{each.name}" for each in seen(scope.facts.sealed_secrets))
+        elif keeper == "external-secrets":
+            stores = (each.store for each in seen(scope.facts.external_secrets))
+            yield from (store for store in stores if isinstance(store, str) and store)
+
+
 def list_unmade(facts: FactSet) -> Iterator[str]:
     """Yield the Secrets in use that no SealedSecret, ExternalSecret or Certificate makes, those of backups first."""
     if find_gap(facts.sealed_secrets, facts.external_secrets, tolerate={"not-configured"}):

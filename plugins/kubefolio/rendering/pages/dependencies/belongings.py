@@ -5,14 +5,18 @@ from collections.abc import Iterable, Iterator
 from markupsafe import Markup
 
 from kubefolio.core.language import mark, tr
-from kubefolio.facts.delivery import ApplicationSource
 from kubefolio.facts.merge import seen
-from kubefolio.facts.repository import DeclaredApplication, DeclaredSource
+from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
-from kubefolio.model.dependencies.rebuild import SecretKeeper, Stage, list_roots, list_secret_keepers
-from kubefolio.model.reference.scope import list_scopes
-from kubefolio.model.reference.secrets import list_unmade
+from kubefolio.model.dependencies.rebuild import (
+    SecretKeeper,
+    Stage,
+    list_root_generators,
+    list_roots,
+    list_secret_keepers,
+)
+from kubefolio.model.reference.secrets import list_kept_by, list_unmade
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_chart, join_known
@@ -39,14 +43,12 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
     if any(application.gitops or application.declared for application in world.application_pages):
         yield name(tr("Access to the Git repository"), _name_roots(world))
     if world.site.shows_audit:  # these are protections
-        read = [scope.facts for scope in list_scopes(world.facts)] if world.site.is_private else []
-        sealed = [f"{each.namespace}/{each.name}" for facts in read for each in seen(facts.sealed_secrets)]
-        stores = [each.store for facts in read for each in seen(facts.external_secrets) if isinstance(each.store, str)]
         for keeper in list_secret_keepers(world.facts):
-            if keeper == "sealed-secrets" and sealed:
-                yield name(tr("The key of Sealed Secrets. Without it, seal these again"), sealed)
+            kept = list(list_kept_by(keeper, world.facts)) if world.site.is_private else []
+            if keeper == "sealed-secrets" and kept:
+                yield name(tr("The key of Sealed Secrets. Without it, seal these again"), kept)
             else:
-                yield name(tr(_SECRET_KEYS[keeper]), filter(None, stores) if keeper == "external-secrets" else ())
+                yield name(tr(_SECRET_KEYS[keeper]), kept)
     if tools := _list_backup_tools(world):
         yield name(tr("Access to the backups of {tools}", tools=", ".join(tools)), _name_stores(world))
     unmade = list(list_unmade(world.facts)) if world.site.is_private else []
@@ -67,27 +69,16 @@ def _name_charts(stage: Stage) -> Iterator[str]:
 
 def _name_roots(world: World) -> Iterator[str]:
     """Yield each root with its repository, branch and path, and the ApplicationSets that no root syncs."""
-    roots = list_roots(world.facts)
     read = next((each.remote or each.url for each in seen(world.facts.repository)), "")
-    for root in roots:
+    for root in list_roots(world.facts):
         for source in root.sources:
             place = join_known(source.repository, source.revision, source.chart or source.path or "/")
             if isinstance(root, DeclaredApplication) and not source.repository:  # its path may be in an artifact
                 place = join_known(read, root.file)
             yield f"{root.kind} {root.name} ({place})"
-    units = seen(world.facts.argocd_applications)
-    synced = {each.name for unit in units for each in unit.objects if each.kind == "ApplicationSet"}
-    for unit in units:
-        if unit.owner and not (roots and unit.owner in synced):
-            yield from _name_generator(unit.owner, unit.sources)
-    for declared in () if roots or units else seen(world.facts.declared_applications):
-        kind, _, name = declared.parent.partition("/")
-        if kind == "ApplicationSet":
-            yield from _name_generator(name, declared.sources)
-
-
-def _name_generator(name: str, sources: Iterable[ApplicationSource | DeclaredSource]) -> Iterator[str]:
-    return (f"ApplicationSet {name} ({join_known(each.repository, each.revision)})" for each in sources if each.path)
+    for name, sources in list_root_generators(world.facts):
+        places = (join_known(each.repository, each.revision) for each in sources if each.path)
+        yield from (f"ApplicationSet {name} ({place})" for place in places)
 
 
 def _name_stores(world: World) -> Iterator[str]:
