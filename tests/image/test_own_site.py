@@ -127,7 +127,7 @@ def test_the_builder_has_the_owners_plugins_and_builds_from_a_read_only_clone(pi
     arguments = ("build", "-C", "/git", f"--from={snapshot.name}", "--into=/tmp/www")
     command = read_only_command(image, "env", "-i", *variables, *image.config["Entrypoint"], *arguments)
     result = subprocess.run(command, capture_output=True, text=True, check=False)
-    assert "found nothing private" in result.stdout, result.stderr
+    assert "✓ Built" in result.stdout, result.stderr
 
 
 def test_the_owners_own_dockerfile_builds_with_the_line_that_init_printed(pipeline, shop, tmp_path, monkeypatch):

@@ -28,7 +28,7 @@ def build_layers(shop, site, folder):
     options = ("--layers", "--file=site.Dockerfile", "--build-arg=SITE_URL=https://notes.example.net/")
     secret = f"--secret=id=alias-key,src={site.parent}/.local/share/kubefolio/alias-key"
     log = shop.run("bud", *shop.build_options, *options, secret, "--tag=localhost/twin", ".", folder=site).stdout
-    assert "found nothing private" in log, "the site came from buildah's cache"
+    assert "✓ Built" in log, "the site came from buildah's cache"
     shop.buildah("push", "--disable-compression", "localhost/twin", f"dir:{folder}")
     layers = json.loads((folder / "manifest.json").read_text())["layers"]
     return [dict(list_members(folder / layer["digest"].removeprefix("sha256:"))) for layer in layers]

@@ -172,7 +172,7 @@ def test_five_commands_and_eight_answers_lead_to_a_public_site(configs, files, i
         assert f"✓ Installed {installs}\n" in said if installs else "Installed" not in said
         shell.run(serve, look_at)
         assert f"Next: {build}\n" in shell.run(review)
-        assert "found nothing private" in shell.run(build)
+        assert "only some of the cluster's names are known" in shell.run(build), "the dump lacks namespaces"
     print(f"{1 + len(shell.commands)} commands, {len(shell.answers)} answers")  # noqa: T201  # for pytest -rP
     assert 1 + len(shell.commands) <= MAX_COMMANDS
 

@@ -156,7 +156,11 @@ class Judge:
                 elif place := _place(volume):
                     backup = [] if "/var/log" in place else ["Not known"]
                     yield self._row(workload, name=[volume["name"]], mounts=mounts, storage=place, backup=backup)
-        places = {name_of(volume): _place(volume["spec"]) for volume in self.find("PersistentVolume")}
+        fates = {"Retain": "kept if its PVC is deleted", "Delete": "deleted with its PVC"}
+        places = {
+            name_of(volume): [*_place(volume["spec"]), fates[volume["spec"]["persistentVolumeReclaimPolicy"]]]
+            for volume in self.find("PersistentVolume")
+        }
         for claim in self.find("PersistentVolumeClaim"):
             size = get(claim, "status.capacity.storage", get(claim, "spec.resources.requests.storage"))
             pending = claim["status"]["phase"] == "Pending"
@@ -167,7 +171,7 @@ class Judge:
                 mounts=claim_mounts[namespace_of(claim), name_of(claim)],
                 size=[describe_size(size), pending and "Pending"],
                 storage=[claim["spec"]["storageClassName"], *places.get(get(claim, "spec.volumeName"), [])],
-                backup=[] if pending else self._backup(claim),
+                backup=[] if pending else [*self._backup(claim), *self._trouble(claim)],
             )
 
     def _backup(self, claim):
@@ -176,8 +180,20 @@ class Judge:
             if source["spec"]["sourcePVC"] == name_of(claim):
                 is_older = source["status"]["lastSyncTime"] < claim["metadata"]["creationTimestamp"]
                 copy = ["VolSync", f"{source['status']['lastSyncTime']}, name not known", "place not known"]
-                return ["Not known"] if is_older else copy
+                return ["Not known", *copy, "its last backup is older than the volume"] if is_older else copy
         return ["No backup"]
+
+    def _trouble(self, claim):
+        """Velero's last run in the namespace may have failed. A copy from before the claim is years old."""
+        namespace = namespace_of(claim)
+        runs = [run for run in self.find("Backup") if namespace in get(run, "spec.includedNamespaces", [namespace])]
+        ended = sorted((run["status"]["completionTimestamp"], run["status"]["phase"]) for run in runs)
+        if ended and ended[-1][1] != "Completed":
+            return ["The last run of Velero failed", ended[-1][0]]
+        sources = (each["spec"] for each in self.find("ReplicationSource", namespace))
+        crons = {get(spec, "trigger.schedule") for spec in sources if spec["sourcePVC"] == name_of(claim)}
+        was_due = crons - {"0 0 30 2 *"}  # that day never comes
+        return ["No recent backup"] if was_due and "Not known" in self._backup(claim) else []
 
     def schedules(self):
         """Yield a row for each CronJob and backup schedule."""
@@ -240,6 +256,11 @@ class Judge:
             source = [f"{maker['kind']} {name_of(maker)}" for maker in makers if _secret_made_by(maker) == name]
             owners = list(users.values())
             yield self._row(owners[0], owners, namespace=[namespace], name=[name, kind], source=source, users=users)
+        for maker in self.find("SealedSecret ExternalSecret Certificate"):
+            name = _secret_made_by(maker)
+            if name and (namespace_of(maker), "Secret", name) not in uses:
+                source = [f"{maker['kind']} {name_of(maker)}"]
+                yield self._row(maker, name=[name, "Secret"], source=source, users=["Not known"])
 
     def certificates(self):
         """Yield a row for each Certificate."""
