@@ -105,14 +105,15 @@ def _list_running_series(pod: Object, life: _Life, times: range) -> Iterator[Ser
     own = {"namespace": pod["metadata"]["namespace"], "pod": life.name}
     node = pod["spec"]["nodeName"]
     kubelet = {"job": "kubelet", "metrics_path": "/metrics/cadvisor", "node": node, "instance": f"{node}:10250"}
+    often = range(times.start, times.stop, times.step // 3)  # the chart scrapes cAdvisor every 10 s, the rest every 30
     for container in pod["spec"]["containers"]:
         cgroup = f"/kubepods/burstable/{hash_text(life.name + container['name'])}"
         labels = kubelet | own | {"container": container["name"], "image": container["image"], "id": cgroup}
         load = 1 + pick_number(cgroup, 8)
-        cpu = Curve(0, per_second=0.01 * load, noise=0.1 * load, resolution=1e-6)
+        cpu = Curve(0, per_second=0.01 * load, noise=0.03 * load, resolution=1e-6)
         memory = Curve(12 * load * _MIB, noise=load * _MIB, resolution=4096)
-        yield Series("container_cpu_usage_seconds_total", labels | {"cpu": "total"}, times, cpu)
-        yield Series("container_memory_working_set_bytes", labels, times, memory)
+        yield Series("container_cpu_usage_seconds_total", labels | {"cpu": "total"}, often, cpu)
+        yield Series("container_memory_working_set_bytes", labels, often, memory)
         if "ports" in container:
             yield Series("up", own | {"job": life.workload, "instance": f"{life.name}:9090"}, times)
 
