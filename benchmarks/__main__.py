@@ -22,6 +22,7 @@ from benchmarks.collecting import hold_cluster, install, measure_cluster, measur
 from benchmarks.costs import Rounds
 from benchmarks.dependencies import measure_dependencies
 from benchmarks.earlier import find_last_release, measure_against, resolve_commit
+from benchmarks.first_minutes import measure_first_minutes
 from benchmarks.history import measure_history
 from benchmarks.namespaces import measure_namespaces
 from benchmarks.publishing import measure_publishing
@@ -77,7 +78,7 @@ def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
 
 def _measure_usage(report: Report, folder: Path, plan: Plan) -> None:
     later_rounds = 2 if plan.is_quick else ROUNDS_IN_A_DAY
-    measure_usage(report, plan.against, min(plan.sizes), folder, later_rounds)
+    measure_usage(report, plan.against, min(plan.sizes), folder, plan.rounds.long, later_rounds)
 
 
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
@@ -97,7 +98,8 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "namespaces": _measure_namespaces,
     "reading": _measure_reading,
     "usage": _measure_usage,
-    "timeout": lambda report, folder, plan: measure_timeout(report, 10 if plan.is_quick else 300, folder),
+    "first-minutes": lambda report, folder, plan: measure_first_minutes(report, plan.against, min(plan.sizes), folder),
+    "timeout": lambda report, folder, plan: measure_timeout(report, plan.against, 10 if plan.is_quick else 300, folder),
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "charts": lambda report, folder, plan: measure_charts(report, folder, plan.rounds.long),
     "uptime": lambda report, folder, _: measure_uptime(report, folder),
@@ -111,7 +113,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
 }
 _ONLY_LARGE = ("charts", "history", "traffic", "dependencies")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
-_WITH_EARLIER = frozenset({"earlier", "private", "usage"})
+_WITH_EARLIER = frozenset({"earlier", "private", "usage", "first-minutes", "timeout"})
 """Parts that need the earlier commit."""
 
 

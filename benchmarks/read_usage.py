@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import inspect
 import re
+import resource
 import sys
+import time
 from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from pathlib import Path
@@ -37,22 +39,16 @@ _USAGE = re.compile(r"\b(container_(cpu|memory)|node_(cpu_seconds|memory|filesys
 
 
 class Round(NamedTuple):
-    """What one reading cost Prometheus."""
+    """What one reading cost."""
 
     cpu_s: float
+    """That of Prometheus."""
+    own_cpu_s: float
+    memory_mb: float
+    """Our peak so far."""
     queries: list[QueryCost]
     faults: list[str]
     """A sentence for each answer that is lacking."""
-
-    @property
-    def samples(self) -> int:
-        """Return the samples of all queries."""
-        return sum(query.samples for query in self.queries)
-
-    @property
-    def most_samples(self) -> int:
-        """Return the samples of the largest query."""
-        return max(query.samples for query in self.queries)
 
 
 def read_rounds(server: Server, applications: int, later_rounds: int, folder: Path) -> Iterator[Round]:
@@ -70,10 +66,13 @@ def read_rounds(server: Server, applications: int, later_rounds: int, folder: Pa
         cluster = read_objects(world, now)
         memory = recall_uptime(settings, ignore, cluster)
         before_s = server.count_cpu_s()
+        own_before_s = time.process_time()
         fields = prometheus.read(source, QUERIES, now, ignore, cluster=locate(cluster), memory=memory, **cache)
+        own_cpu_s = time.process_time() - own_before_s
+        memory_mb = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * 1024 / 1e6
         facts = msgspec.structs.replace(cluster, **fields)
         faults = list(list_faults(facts.queries.known, applications, count_nodes(applications)))
-        yield Round(server.count_cpu_s() - before_s, server.take_queries(), faults)
+        yield Round(server.count_cpu_s() - before_s, own_cpu_s, memory_mb, server.take_queries(), faults)
         if faults:
             return
         keep_traffic(settings, facts)

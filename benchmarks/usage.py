@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import sys
 import tempfile
+from functools import partial
 from pathlib import Path
 from statistics import fmean
 
 import msgspec
 
-from benchmarks.costs import measure
-from benchmarks.earlier import BASELINE, export_commit
+from benchmarks.costs import measure, take_turns
+from benchmarks.earlier import export_commit
 from benchmarks.figures import Figure
 from benchmarks.manifests import DAY_S, NOW_S
 from benchmarks.metrics import list_series
@@ -23,51 +24,63 @@ from kubefolio.sources.prometheus import PrometheusSettings
 from tests.installing import ROOT
 
 ROUNDS_IN_A_DAY = DAY_S // ROUND_S
+_BASELINE = "38d7fde8"
+"""Release 1.7.0 let Prometheus join pods with their owners in each query."""
+_MEMORY_AIM = 115
 
 
-def measure_usage(report: Report, commit: str, applications: int, folder: Path, later_rounds: int) -> None:
-    """Let both versions read one Prometheus: first with an empty cache, and then every 15 minutes."""
-    earlier = export_commit(commit, folder / "source")
+def choose_aim(commit: str, against_baseline: int) -> int:
+    """Return a target in percent. Against any commit but the baseline, a reading only mustn't cost more."""
+    return against_baseline if commit == _BASELINE else 100
+
+
+def measure_usage(report: Report, commit: str, applications: int, folder: Path, rounds: int, later_rounds: int) -> None:
+    """Let both versions read one Prometheus: in turns with an empty cache, and then every 15 minutes."""
+    versions = (ROOT, export_commit(commit, folder / "source"))
     series = list_series(applications, until=NOW_S + later_rounds * ROUND_S)
     with serving_series(folder / "prometheus", series) as server:
-        our_first, *ours = _require_answers(
-            "This checkout", run_rounds(ROOT, server, applications, later_rounds, folder)
-        )
-        their_first, *theirs = _require_answers(commit, run_rounds(earlier, server, applications, later_rounds, folder))
-    report.say(_describe("This checkout, with an empty cache", [our_first]))
-    report.say(_describe("This checkout, later", ours))
-    report.say(_describe(f"`{commit}`, with an empty cache", [their_first]))
-    report.say(_describe(f"`{commit}`, later", theirs))
 
-    round_aim, query_aim = (10, 20) if commit == BASELINE else (100, 100)
-    samples = 100 * _average_samples(ours) / _average_samples(theirs)
-    largest = 100 * our_first.most_samples / their_first.most_samples
+        def read(source: Path, later: int) -> list[Round]:
+            return _require_answers(source, run_rounds(source, server, applications, later, folder))
+
+        our_runs, their_runs = take_turns([partial(read, source, 0) for source in versions], rounds - 1)
+        our_day, their_day = (read(source, later_rounds) for source in versions)
+    our_cpu_s, our_total_s, our_memory_mb = _sum_up_first_rounds([*our_runs, our_day])
+    their_cpu_s, their_total_s, their_memory_mb = _sum_up_first_rounds([*their_runs, their_day])
+    our_later_s = _average_cpu_s(our_day[1:])
+
     what = f"Query {applications} applications"
-    average = f"for a round, averaged over {later_rounds * ROUND_S / 3600:g} hours"
+    first = f"{what}: Prometheus' CPU with an empty cache"
+    later = f"{what}: Prometheus' CPU for a round, averaged over {later_rounds * ROUND_S / 3600:g} hours"
+    total = f"{what}: our CPU and Prometheus' with an empty cache"
     against = f"against our commit `{commit}`"
-    report.add_cost(f"{what}: samples with an empty cache", Figure((our_first.samples,)), "")
-    report.add_cost(f"{what}: Prometheus' CPU with an empty cache", _average_cpu_s([our_first]), "s")
-    report.add_cost(f"{what}: samples {average}", Figure((_average_samples(ours),)), "")
-    report.add_cost(f"{what}: Prometheus' CPU {average}", _average_cpu_s(ours), "s")
+    report.add_cost(first, our_cpu_s, "s")
+    report.add_cost(later, our_later_s, "s")
     report.hold(
-        Line(f"{what}: samples {average}, {against}", round_aim, samples, "%"),
-        Line(f"{what}: samples of the largest query with an empty cache, {against}", query_aim, largest, "%"),
-        share(f"{what}: Prometheus' CPU {average}, {against}", 100, _average_cpu_s(ours), _average_cpu_s(theirs)),
+        share(f"{first}, {against}", choose_aim(commit, 65), our_cpu_s, their_cpu_s),
+        share(f"{later}, {against}", choose_aim(commit, 85), our_later_s, _average_cpu_s(their_day[1:])),
+        share(f"{total}, {against}", choose_aim(commit, 75), our_total_s, their_total_s),
+        share(f"{what}: our memory, {against}", _MEMORY_AIM, our_memory_mb, their_memory_mb),
     )
 
 
-def measure_timeout(report: Report, applications: int, folder: Path) -> None:
+def measure_timeout(report: Report, commit: str, applications: int, folder: Path) -> None:
     """Read a large cluster's Prometheus once. A query that only succeeds when it's repeated counts as failed."""
+    earlier = export_commit(commit, folder / "source")
     with serving_series(folder / "prometheus", list_series(applications)) as server:
         default_s = PrometheusSettings(url=server.url).timeout_s
-        (first,) = run_rounds(ROOT, server._replace(timeout_s=default_s), applications, 0, folder)
+        (ours,) = run_rounds(ROOT, server._replace(timeout_s=default_s), applications, 0, folder)
+        (theirs,) = _require_answers(earlier, run_rounds(earlier, server, applications, 0, folder))
     what = f"Query {applications} applications with an empty cache"
-    slowest_s = Figure((max(query.wall_s for query in first.queries),))
-    errors = sum(bool(query.error) for query in first.queries)
-    report.say("\n".join([_describe(what, [first]), *first.faults]))
+    slowest_s = Figure((max(query.wall_s for query in ours.queries),))
+    errors = sum(bool(query.error) for query in ours.queries)
+    memory = Figure((100 * ours.memory_mb / theirs.memory_mb,))
+    report.say("\n".join([f"{what}: `{commit}` costs Prometheus {theirs.cpu_s:.0f} s of CPU", *ours.faults]))
+    report.add_cost(f"{what}: Prometheus' CPU", Figure((ours.cpu_s,)), "s")
     report.hold(
         Line(f"{what}: slowest query", default_s, slowest_s, "s"),
-        Line(f"{what}: failed", 0, len(first.faults) or errors, "queries"),
+        Line(f"{what}: failed", 0, len(ours.faults) or errors, "queries"),
+        Line(f"{what}: our memory, against our commit `{commit}`", _MEMORY_AIM, memory, "%"),
     )
 
 
@@ -84,23 +97,22 @@ def run_rounds(source: Path, server: Server, applications: int, later_rounds: in
     return msgspec.json.decode(result.read_bytes(), type=list[Round])
 
 
-def _require_answers(version: str, rounds: list[Round]) -> list[Round]:
+def _require_answers(source: Path, rounds: list[Round]) -> list[Round]:
     """Return the rounds, or exit if an answer was lacking, which would make them look cheap."""
     if faults := rounds[-1].faults:
-        raise SystemExit("\n".join([f"{version} couldn't read the usage:", *faults]))
+        raise SystemExit("\n".join([f"The version in {source} couldn't read the usage:", *faults]))
     return rounds
 
 
-def _average_samples(rounds: list[Round]) -> float:
-    return fmean(one.samples for one in rounds)
+def _sum_up_first_rounds(runs: list[list[Round]]) -> tuple[Figure, Figure, Figure]:
+    """Return Prometheus' CPU, that together with ours, and our memory."""
+    firsts = [rounds[0] for rounds in runs]
+    return (
+        Figure(tuple(first.cpu_s for first in firsts)),
+        Figure(tuple(first.cpu_s + first.own_cpu_s for first in firsts)),
+        Figure(tuple(first.memory_mb for first in firsts)),
+    )
 
 
 def _average_cpu_s(rounds: list[Round]) -> Figure:
     return Figure((fmean(one.cpu_s for one in rounds),))
-
-
-def _describe(title: str, rounds: list[Round]) -> str:
-    queries = fmean(len(one.queries) for one in rounds)
-    cost = f"{_average_samples(rounds):,.0f} samples and {_average_cpu_s(rounds).show('s')} of Prometheus' CPU"
-    largest = max(one.most_samples for one in rounds)
-    return f"{title}: a round has {queries:.0f} queries, for {cost}. The largest query has {largest:,} samples."

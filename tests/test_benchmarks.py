@@ -147,7 +147,7 @@ def test_the_last_scrape_has_the_running_pods_and_earlier_ones_have_those_they_r
     assert {pod for pod, at in last_scrapes.items() if at > NOW_S - 30} == running
     assert {pod["metadata"]["name"] for pod in pods} < last_scrapes.keys()
     assert sum(pod.startswith("traefik") for pod in last_scrapes) == 6
-    assert {series.times.step for series in memory} == {30}
+    assert {series.times.step for series in memory} == {10}
 
 
 @pytest.mark.parametrize(("layout", "sizes"), [("mixed", [20, 10, 10]), ("shared", [40]), ("separate", [1] * 40)])
@@ -178,7 +178,7 @@ def test_a_later_round_builds_on_the_first(tmp_path):
         first, later = run_rounds(ROOT, server, 3, 1, tmp_path)
     assert later.faults == []
     assert first.cpu_s > 0
-    assert 0 < later.samples < first.samples
+    assert 0 < sum(query.samples for query in later.queries) < sum(query.samples for query in first.queries)
     assert len(later.queries) < len(first.queries)
 
 
