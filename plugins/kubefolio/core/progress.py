@@ -1,7 +1,8 @@
 """Long steps report how far they are. A terminal may listen; otherwise nothing happens."""
 
+import time
 from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from typing import TypeVar
 
@@ -9,6 +10,38 @@ T = TypeVar("T")
 Listener = Callable[[str], None]
 
 _listener: ContextVar[Listener | None] = ContextVar("listener", default=None)
+_FIRST_LINE_S = 2
+_NEXT_LINE_S = 30
+
+
+class Wait(str):
+    """A step that waits for a server or a program. It's reported again and again, with its progress after a comma."""
+
+    __slots__ = ()
+
+
+class _WaitLog:
+    """A listener for a log, where no line can be redrawn. It passes on a long wait, and now and then its progress."""
+
+    def __init__(self, write: Listener) -> None:
+        """Take the function that writes a line."""
+        self._write = write
+        self._subject = ""
+        self._due_at = 0.0
+        self._reported_at = 0.0
+
+    def __call__(self, step: str) -> None:
+        """Write a line if it's due."""
+        now = time.monotonic()
+        subject = step.partition(",")[0]
+        has_paused = now - self._reported_at > _FIRST_LINE_S  # as between two builds of a preview
+        self._reported_at = now
+        if subject != self._subject or has_paused:
+            self._subject = subject
+            self._due_at = now + _FIRST_LINE_S
+        elif isinstance(step, Wait) and now >= self._due_at:
+            self._due_at = now + _NEXT_LINE_S
+            self._write(step)
 
 
 @contextmanager
@@ -20,6 +53,11 @@ def listen(listener: Listener) -> Iterator[None]:
         yield
     finally:
         _listener.set(outer)
+
+
+def log_waits(write: Listener) -> AbstractContextManager[None]:
+    """Write a line for each long wait inside the block, unless something listens already."""
+    return listen(_listener.get() or _WaitLog(write))
 
 
 def report_progress(step: str) -> None:

@@ -23,6 +23,7 @@ from urllib3.util import create_urllib3_context, resolve_cert_reqs
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message
+from kubefolio.core.threads import end_if_stopped
 
 if TYPE_CHECKING:
     from _typeshed import WriteableBuffer
@@ -104,6 +105,7 @@ class Connection:
         raise AssertionError("unreachable: the last attempt returns or raises")
 
     def _get(self, path: str, deadline: float) -> bytes:
+        end_if_stopped()
         read_s = min(self.limits.read_s, deadline - time.monotonic())
         if read_s <= 0:
             raise _late(self.limits)
@@ -120,6 +122,7 @@ class Connection:
             body = _read_body(response, self.limits, deadline)
         finally:
             response.close() if not response.closed else response.release_conn()
+        end_if_stopped()  # the process may end before the caller has saved this answer
         _check_status(response, body)
         return body
 

@@ -8,6 +8,7 @@ from urllib3 import HTTPHeaderDict
 
 from kubefolio.core.errors import SourceError
 from kubefolio.core.language import Message
+from kubefolio.core.threads import wait_for
 from kubefolio.sources.http import Connection, FetchError
 from kubefolio.sources.kubernetes import client as kubernetes_client
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -63,5 +64,5 @@ def reach_through_proxy(settings: PrometheusSettings, kubernetes: KubernetesSett
 
 
 def _ping(connection: Connection) -> Connection:
-    connection.get(_PING)
+    wait_for("connecting to Prometheus", lambda: connection.get(_PING))
     return connection
