@@ -35,7 +35,7 @@ help: ## list the commands
 # Your own cluster: make serve CONTEXT=homelab GITOPS=https://… SNAPSHOT=… PROMETHEUS=http://…
 serve: OWN := $(strip $(CONTEXT) $(GITOPS) $(SNAPSHOT))
 serve: .venv/site ## show the example at http://127.0.0.1:8000, or your own cluster (CONTEXT=…)
-	$(BIN)/$(if $(OWN),kubefolio try $(OWN) $(if $(PROMETHEUS),--prometheus $(PROMETHEUS)),mkdocs serve --dev-addr $(ADDRESS))
+	@$(BIN)/$(if $(OWN),kubefolio try $(OWN) $(if $(PROMETHEUS),--prometheus $(PROMETHEUS)),mkdocs serve --dev-addr $(ADDRESS))
 
 manual: .venv/site ## build the manual into .cache/manual, strictly
 	$(BIN)/mkdocs build --quiet --strict --config-file guide/mkdocs.yml --site-dir ../.cache/manual

@@ -14,13 +14,17 @@ from typing import NamedTuple
 
 import pytest
 
+from kubefolio.cli.advice.upkeep import list_other_warnings
 from kubefolio.config.load import load_settings
 from kubefolio.core.progress import listen
+from kubefolio.facts.problems import sum_up_charts
 from kubefolio.sources.gitops.files.helm_program import run_helm
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from tests.cli.test_init import CONFIG, run
 from tests.real.servers import helm
+from tests.real.servers.faults import delay
+from tests.real.servers.faulty import faulty_http
 from tests.real.servers.nginx import running_nginx
 from tests.real.servers.ports import free_port
 from tests.real.servers.programs import find_program
@@ -213,7 +217,7 @@ def test_endless_charts_take_no_time_from_others_and_only_changes_are_rendered_a
         declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=1)
     assert [name for name in declared if declared[name].is_rendered] == ["fine"]
     assert "'a': Helm needs more than 1 s of CPU. Raise sources.gitops.max_render_s" in warnings[0]
-    assert "Rendering releases, 3 of 4" in reports
+    assert "rendering charts, 3 of 4" in reports
     assert take_rendered() == ["a", "b", "broken", "fine"]
 
     assert read_applications(tmp_path, files, pull_charts=True, max_render_s=1) == (declared, warnings)
@@ -283,7 +287,7 @@ def test_try_asks_shows_its_progress_and_remembers_no_failure_after_ctrl_c(serve
         os.close(theirs)
         os.write(terminal, b"y\n")
         said = b""
-        while b"Rendering releases, 1 of 2" not in said and b"Open " not in said:
+        while b"rendering charts, 1 of 2" not in said and b"Open " not in said:
             said += os.read(terminal, 4096)
         child.send_signal(signal.SIGINT)
     os.close(terminal)
@@ -300,9 +304,22 @@ def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(
         with pytest.raises(BlockingIOError):
             silent.accept()
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, chart_timeout_s=0.3)
-        assert "took longer than 0.3 s" in warning
+        assert "doesn't answer in time. Check the connection" in warning
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=0.3)
-        assert "Raise sources.gitops.timeout_s" in warning
+        assert "doesn't answer in time" in warning
+
+
+def test_a_silent_server_is_waited_for_once_and_gives_one_warning(tmp_path):
+    with faulty_http() as server:
+        server.faults.set("", delay(3600))
+        files = {}
+        for number in range(6):
+            files |= of_chart(f"a{number}", f"{server.url}/{number}", version=f"7.1.{number}")
+        for _ in range(2):
+            _, warnings = read_applications(tmp_path, files, pull_charts=True, chart_timeout_s=2)
+        assert len(server.faults.requests) <= 1
+    (summary,) = sum_up_charts(warnings)
+    assert len(list(list_other_warnings([summary]))) == len(warnings)
 
 
 def test_silent_servers_share_one_limit_and_the_next_run_pulls_what_was_left(servers, tmp_path):
@@ -312,7 +329,7 @@ def test_silent_servers_share_one_limit_and_the_next_run_pulls_what_was_left(ser
         for number, server in enumerate(silent):
             files |= of_chart(f"a{number}", f"http://127.0.0.1:{server.getsockname()[1]}")
         _, warnings = read_applications(tmp_path, files, pull_charts=True, timeout_s=2)
-        assert "left to the next run" in warnings[0]
+        assert "left to the next run" in "".join(warnings)
         contacted, _, _ = select.select(silent, [], [], 0)
         assert contacted
         for server in contacted:

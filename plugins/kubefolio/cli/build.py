@@ -22,6 +22,7 @@ from kubefolio.config.overrides import read_overrides
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.git_ignore import exclude_from_git
 from kubefolio.core.owner_file import read_duration
+from kubefolio.facts.problems import select_problems
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.policy import Policy
@@ -155,6 +156,8 @@ def _saying_that_it_stopped(content: Content) -> Iterator[None]:
     except SettingsError:  # the build hasn't begun, and the message ends with what to type
         raise
     except KubefolioError as error:
+        causes = [cause for cause in select_problems(content.log.list_warnings()) if cause not in str(error)]
+        show([Finding("warning", cause) for cause in causes], err=True)
         code = show_error(error)
         step = "Correct what's marked above, and build again"
         is_only_strict = not list_blockers(content.log.reported, replace(content.policy, is_strict=False))

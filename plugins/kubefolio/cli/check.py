@@ -219,6 +219,9 @@ def check_names(names: Names, *, strict: bool = False, shown: Collection[FactSet
     groups = [drop_derived(group, names, shown) for group in list_groups(names)]
     total = sum(len(group.answers) for group in groups)
     new = sum(len(group.new) for group in groups)
+    if not new and any({"kubernetes", "gitops"}.intersection(failed_sources(facts)) for facts in shown):
+        yield Finding("skipped", "not known, since a source can't be read", "Names")
+        return
     if not new:
         yield from [Finding("ok", f"all {total} have a decision", "Names")] if total else []
         return

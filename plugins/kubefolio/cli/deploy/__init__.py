@@ -122,8 +122,8 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     """Read the cluster that runs the site. Git may have the rules of its tunnels."""
     cluster = settings.sources.kubernetes or KubernetesSettings()
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
-    with working("Reading the cluster") as progress:
-        facts = read_sources(sources, CATALOGUE, datetime.now(UTC), progress, ignore)
+    with working("Reading"):
+        facts = read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore)
     return state_exposure(facts, settings.exposure)
 
 

@@ -175,12 +175,12 @@ def _read_cluster(settings: Settings, translation: _Translation) -> FactSet:
 
     catalogue = load_catalogue(settings.measures, settings.standard)
     warnings: list[str] = []
-    with working("Reading") as progress:
+    with working("Reading"):
         facts = read_sources(
             settings.sources,
             catalogue,
             datetime.now(UTC),
-            progress,
+            ignore,
             warnings.append,
             recall=recall,
             splits=settings.applications.splits,

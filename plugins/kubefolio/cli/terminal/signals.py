@@ -6,6 +6,7 @@ import os
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager
+from threading import current_thread, main_thread
 
 _STOPPING = [number for number in signal.Signals if number.name in ("SIGINT", "SIGTERM", "SIGHUP")]
 """Windows has no SIGHUP."""
@@ -19,18 +20,23 @@ def accept_sigterm() -> None:
         signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
 
 
+def _may_handle(number: signal.Signals) -> bool:
+    is_under_nohup = number.name == "SIGHUP" and signal.getsignal(number) == signal.SIG_IGN
+    return current_thread() is main_thread() and not is_under_nohup
+
+
 @contextmanager
 def stopping_once() -> Iterator[None]:
     """Raise KeyboardInterrupt at the first signal, and ignore later ones: they would interrupt the clean-up."""
     is_stopping = False
 
-    def stop(*_: object) -> None:
+    def stop(number: int, _frame: object) -> None:
         nonlocal is_stopping
         if not is_stopping:
             is_stopping = True
-            raise KeyboardInterrupt
+            raise KeyboardInterrupt(number)
 
-    handlers = {number: signal.signal(number, stop) for number in _STOPPING}
+    handlers = {number: signal.signal(number, stop) for number in _STOPPING if _may_handle(number)}
     try:
         yield
     finally:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -16,6 +17,8 @@ from kubefolio.engines.mkdocs import internals
 _ENGINE = CountHandler.__module__.partition(".")[0]
 """The parent of its loggers: `mkdocs`, or `properdocs`."""
 _END_OF_BUILD = "Documentation built"
+_MACROS_INVENTORY = re.compile(r"\[macros\] - (Config |Registering external |No default module)")
+"""mkdocs-macros lists its variables in each build, for each language."""
 _config = ContextVar[MkDocsConfig | None]("config", default=None)
 """That of the language whose pages are being rendered."""
 
@@ -64,6 +67,8 @@ class PreviewLog(logging.Filter):
         if record.levelno < logging.INFO or record.name.endswith(".livereload"):
             return True
         text = record.getMessage()
+        if _MACROS_INVENTORY.match(text):
+            return logging.getLogger(_ENGINE).isEnabledFor(logging.DEBUG)
         config = _config.get()
         page = internals.find_current_page(config) if config else None
         self._logged.append(Logged(text, record.levelno, record.name, page.file.abs_dest_path if page else ""))

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import IO
 
 WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
+_LINK = re.compile(r"(?:(?<=\]\()|(?<=\]: )|(?<=#)|(?=#\w))[^)\s]+|(?<=\[)[^\]]+")
 OUTPUTS = (1, 2)
 """The descriptors of standard output and standard error."""
 
@@ -17,9 +18,11 @@ OUTPUTS = (1, 2)
 def list_broken_links(printed: str, docs: Path) -> Iterator[str]:
     """Yield page, link and reason of each warning. Its line isn't the owner's: we add front matter."""
     for text, file, line_number, column in WARNING.findall(printed):
-        line = (docs / file).read_text("utf-8").splitlines()[int(line_number) - 1]
-        link = line[int(column) - 1 :].partition(")")[0]
-        yield f"docs/{file}: {link}: {text}"
+        lines = (docs / file).read_text("utf-8").splitlines()
+        line = "".join(lines[int(line_number) - 1 : int(line_number)])
+        # Zensical counts in the text that macros have rendered, so the place may have something else.
+        link = _LINK.match(line, int(column) - 1)
+        yield f"docs/{file}: {link[0] if link else 'a link'}: {text}"
 
 
 @contextmanager

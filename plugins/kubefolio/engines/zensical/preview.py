@@ -14,12 +14,14 @@ from tempfile import TemporaryDirectory
 from typing import IO
 
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.core.progress import Wait, report_progress
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
+from kubefolio.pipeline.rules import fold_unknown_names, judge_pages
 from kubefolio.rendering.markdown_extension import Prose
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
@@ -42,6 +44,7 @@ class MistakeLog(logging.Handler):
         self._on_log = on_log
         self._prose: Prose | None = None
         self._told: set[str] = set()
+        self._warnings: list[str] = []
         self._waiting: list[tuple[int, str]] = []
 
     def emit(self, record: logging.LogRecord) -> None:
@@ -59,7 +62,10 @@ class MistakeLog(logging.Handler):
             self._told = set()
         mistakes = [self._waiting.pop(0) for _ in range(len(self._waiting))]
         mistakes += ((logging.WARNING, text) for text in self._read_printed())
-        for level, texts in ((logging.ERROR, prose.errors), (logging.WARNING, prose.warnings)):
+        is_settled = self._warnings == prose.warnings  # else a count would be told again as it grows
+        self._warnings = list(prose.warnings)
+        folded = fold_unknown_names(list(judge_pages(self._warnings))) if is_settled else []
+        for level, texts in ((logging.ERROR, prose.errors), (logging.WARNING, [problem.text for problem in folded])):
             mistakes += [(level, text) for text in texts if text.startswith("docs/")]  # else its page isn't finished
         for level, text in mistakes:
             if text not in self._told:
@@ -105,12 +111,18 @@ def remove_gone(project: Path, before: Language, now: Language) -> None:
         (project / name_docs(now.config) / path).unlink(missing_ok=True)
 
 
-def _wait_until_idle() -> None:
+def wait_for_home_page(project: Path) -> None:
+    """Wait until Zensical serves the home page, or has finished a site that has none."""
+    _wait_until_idle((project / "site/index.html").exists)
+
+
+def _wait_until_idle(is_enough: Callable[[], bool] = bool) -> None:
     """Wait until Zensical's threads, which don't say when they're done, leave this process without work."""
     for _ in range(_MAX_PAUSES):
+        report_progress(Wait("rendering pages with Zensical"))
         used = time.process_time()
         time.sleep(_PAUSE_S)
-        if time.process_time() - used < _IDLE_CPU_S:
+        if is_enough() or time.process_time() - used < _IDLE_CPU_S:
             return
 
 

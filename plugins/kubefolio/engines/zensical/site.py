@@ -23,7 +23,13 @@ from kubefolio.engines.zensical import command
 from kubefolio.engines.zensical.callbacks import answer_from
 from kubefolio.engines.zensical.extensions import watch_macros
 from kubefolio.engines.zensical.language import Language
-from kubefolio.engines.zensical.preview import catch_up, describe_configuration, log_mistakes, remove_gone
+from kubefolio.engines.zensical.preview import (
+    catch_up,
+    describe_configuration,
+    log_mistakes,
+    remove_gone,
+    wait_for_home_page,
+)
 from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.policy import STRICT, Policy
@@ -75,7 +81,9 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
             listener.close()  # Zensical can't take over a socket
         with suppress(KeyboardInterrupt), log_mistakes(file, project / name_docs(shown.config), on_log) as mistakes:
             server.start()
-            on_log(logging.INFO, f"Serving on http://{address}/")
+            wait_for_home_page(project)
+            if server.is_alive():
+                on_log(logging.INFO, f"Serving on http://{address}/")
             while server.is_alive():
                 time.sleep(_POLL_S)
                 mistakes.tell(shown.content.prose)

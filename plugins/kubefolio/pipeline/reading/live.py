@@ -11,6 +11,7 @@ import msgspec
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.core.errors import SourceError
 from kubefolio.core.files import cache_folder
+from kubefolio.core.progress import report_progress
 from kubefolio.core.terminal import is_ci_job
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
@@ -18,14 +19,15 @@ from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, forget_results
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
-from kubefolio.facts.problems import SourceProblem
+from kubefolio.facts.problems import SourceProblem, sum_up_charts
 from kubefolio.measures import Catalogue
 from kubefolio.model.zones import locate, state_exposure
-from kubefolio.pipeline.callbacks import Progress, Warn
+from kubefolio.pipeline.callbacks import Progress, Warn, ignore
 from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.transform import Step, Transform
 from kubefolio.sources import kubernetes, prometheus
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 if TYPE_CHECKING:
     from kubefolio.sources.gitops.reader import GitopsFacts
@@ -84,21 +86,46 @@ def read_sources(
     if sources.gitops:
         fields |= _read_gitops(sources.gitops, now, progress, warn, splits)
     cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
-    if sources.prometheus:
-        stated = state_exposure(cluster, exposure)
-        answers = prometheus.read(
-            sources.prometheus,
-            catalogue.queries,
-            now,
-            progress,
-            kubernetes=sources.kubernetes,
-            cluster=locate(stated),
-            memory=recall(cluster) if recall else NO_MEMORY,
-            cache_dir=None if is_ci_job() else cache_folder(),
-        )
-        forget_results(stated)
-        return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
-    return cluster
+    if not sources.prometheus:
+        return cluster
+    memory = recall(cluster) if recall else NO_MEMORY
+    return add_metrics(
+        cluster,
+        sources.prometheus,
+        sources.kubernetes,
+        catalogue,
+        now,
+        progress=progress,
+        memory=memory,
+        exposure=exposure,
+    )
+
+
+def add_metrics(
+    cluster: FactSet,
+    source: prometheus.PrometheusSettings,
+    api: KubernetesSettings | None,
+    catalogue: Catalogue,
+    now: datetime,
+    *,
+    progress: Progress = ignore,
+    memory: Memory = NO_MEMORY,
+    exposure: StatedExposure | None = None,
+) -> FactSet:
+    """Return a cluster's facts with the answers of Prometheus. Those about the past are kept for the next command."""
+    stated = state_exposure(cluster, exposure)
+    answers = prometheus.read(
+        source,
+        catalogue.queries,
+        now,
+        progress,
+        kubernetes=api,
+        cluster=locate(stated),
+        memory=memory,
+        cache_dir=None if is_ci_job() else cache_folder(),
+    )
+    forget_results(stated)
+    return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
 
 
 def _read_gitops(
@@ -107,11 +134,16 @@ def _read_gitops(
     from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
 
     origin = Origin("gitops", source.path or "/", now)
+    told: list[str] = []
+    report_progress("following the repository's manifests")
     try:
-        repository = read_repository(source, cache_folder(), warn, splits)
+        repository = read_repository(source, cache_folder(), told.append, splits)
     except SourceError as error:
         warn(SourceProblem.of_error("gitops", error))
         return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}
+    finally:
+        for warning in sum_up_charts(told):
+            warn(warning)
     progress("repository")
     over_limit = [problem for problem in repository.problems if problem.kind_of_problem == "limit"]
     for problem in over_limit[:_MAX_NAMED]:

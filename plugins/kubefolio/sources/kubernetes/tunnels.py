@@ -3,6 +3,7 @@
 import time
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from http import HTTPStatus
 from typing import Any, NamedTuple
 from urllib.parse import quote
@@ -12,6 +13,7 @@ from msgspec import structs
 from urllib3 import PoolManager
 
 from kubefolio.core.frozen import frozen
+from kubefolio.core.threads import wait_for
 from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -106,7 +108,8 @@ def ask(facts: FactSet, connector: Connector, api: Connection | None) -> Answer:
     if connector.settings.metrics_port is None:
         return Answer(connector, None, "its metrics port is closed to others. Start it with --metrics 0.0.0.0:2000")
     try:
-        bodies = _fetch_through(replace(api, limits=_LIMITS), facts, connector) if api else _fetch_directly(connector)
+        fetch = partial(_fetch_through, replace(api, limits=_LIMITS), facts) if api else _fetch_directly
+        bodies = wait_for("asking a tunnel for its routes", lambda: fetch(connector))
         told = {_parse(body, connector) for body in bodies}
     except FetchError as error:
         is_forbidden = api and error.status == HTTPStatus.FORBIDDEN

@@ -12,9 +12,9 @@ import shutil
 import tempfile
 import time
 from collections.abc import Callable, Collection
-from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import suppress
 from pathlib import Path
+from threading import Semaphore
 from typing import TypeVar
 from urllib.parse import urlsplit
 
@@ -23,7 +23,7 @@ import msgspec
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.files import write_whole
 from kubefolio.core.processes import count_workers
-from kubefolio.core.progress import report_progress
+from kubefolio.core.threads import Pool, end_if_stopped, gather
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
@@ -50,8 +50,11 @@ _RETRY_AFTER_S = 24 * 3600
 """When a release that failed to render is tried again although nothing changed, since the machine may be the cause."""
 _PAUSE_MINUTES = 5
 """How long a chart isn't pulled after a timeout, so that not every build waits during an outage."""
-_WAKE_S = 0.2
-"""A waiting thread only notices Ctrl-C when it wakes, if the signal came just before it began to wait."""
+_PATIENCE_S = 5
+"""If no server has sent a chart by then, the network may drop everything, and the other servers are asked at once."""
+_MAX_SERVERS = 32
+_GAVE_UP = re.compile(r"i/o timeout|handshake timeout|deadline exceeded|timed out")
+"""Go's errors when Helm stops waiting before we do."""
 _Item = TypeVar("_Item")
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
@@ -85,6 +88,11 @@ class Archive(msgspec.Struct, frozen=True):
         """Return the repository's URL; Argo CD writes that of a registry without a scheme."""
         url = self.url or self.chart.repository
         return url if "://" in url else f"oci://{url}"
+
+    @property
+    def server(self) -> str:
+        """Return the host and port of the repository."""
+        return urlsplit(self.repository).netloc
 
     def explain_refusal(self) -> str:
         """Return why Helm can't pull the chart, such as an unpinned version; empty if it can."""
@@ -136,8 +144,10 @@ class RemoteCharts:
         self._render_s = render_s
         self._wanted: dict[str, Request] = {}
         self._failures: dict[str, str] = {}
-        self._has_answered: dict[str, bool] = {}
-        """By server: True once it has sent a chart, and False if it has only timed out."""
+        self._answering: set[str] = set()
+        """The servers that have sent a chart."""
+        self._silent: set[str] = set()
+        """The servers that have only timed out."""
         self._failed_pulls_s: list[float] = []
 
     def find(self, request: Request) -> list[Manifest] | str:
@@ -168,15 +178,14 @@ class RemoteCharts:
             self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
             return False
         archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
-        slow_last = sorted(archives, key=lambda archive: self._locate_timeout(archive).exists())
-        warnings = _run_all("Pulling charts", self._pull, slow_last, MAX_PARALLEL)
+        warnings = self._pull_all(archives)
         pulled = []
         for request in wanted:
             if all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
                 pulled.append(request)
             else:
                 self._failures[hash_inputs(request)] = "Helm couldn't pull its chart"
-        warnings |= _run_all("Rendering releases", self._render, pulled, _count_renderers())
+        warnings |= _run_all("rendering charts", self._render, pulled, _count_renderers())
         for warning in sorted(warnings - {""}):
             self._warn(SourceProblem("gitops", "chart", warning))
         return bool(wanted)
@@ -184,39 +193,67 @@ class RemoteCharts:
     def _locate(self, key: object, suffix: str) -> Path:
         return self._folder / f"{hash_inputs(key)}{suffix}"
 
-    def _locate_timeout(self, archive: Archive) -> Path:
-        """Return the file whose date tells when a pull last timed out with these limits."""
-        return self._locate((archive, self._timeout_s, self._pull_s), ".timeout")
+    def _locate_timeout(self, subject: Archive | str) -> Path:
+        """Return the file whose date tells when a chart or a whole server last timed out with these limits."""
+        return self._locate((subject, self._timeout_s, self._pull_s), ".timeout")
+
+    def _pull_all(self, archives: Collection[Archive]) -> set[str]:
+        """Pull one chart from each server, which shows whether it answers, and then the others. Return warnings."""
+        missing = [archive for archive in archives if not self._locate(archive, ".tgz").exists()]
+        slow_last = sorted(missing, key=lambda archive: self._locate_timeout(archive).exists())
+        first: dict[str, Archive] = {}
+        for archive in slow_last:
+            first.setdefault(archive.server, archive)
+        slots = Semaphore(MAX_PARALLEL)
+
+        def pull_first(archive: Archive) -> str:
+            has_slot = slots.acquire(timeout=_PATIENCE_S) or (bool(self._answering) and slots.acquire())
+            try:
+                end_if_stopped()
+                return self._pull(archive)
+            finally:
+                if has_slot:
+                    slots.release()
+
+        warnings = _run_all("asking chart servers", pull_first, first.values(), _MAX_SERVERS)
+        others = [archive for archive in slow_last if archive != first[archive.server]]
+        return warnings | _run_all("pulling charts", self._pull, others, MAX_PARALLEL)
 
     def _pull(self, archive: Archive) -> str:
-        """Pull a chart unless it's cached or has just timed out; return a warning if it's still missing.
+        """Pull a chart unless it or its server has just timed out; return a warning if it's still missing.
 
         Only failing pulls count towards the total time, so any number of charts can come from servers that work.
         """
-        if self._locate(archive, ".tgz").exists():
-            return ""
-        server = urlsplit(archive.repository).netloc
         timeout_s, option = min((self._timeout_s, "chart_timeout_s"), (self._pull_s, "timeout_s"))
-        advice = f"Raise sources.gitops.{option}, or try again in {_PAUSE_MINUTES} minutes"
-        too_slow = f"pulling a chart from {server} took longer than {timeout_s:g} s. {advice}"
+        problem = f"can't pull the chart {archive.chart.name} {archive.chart.version}"
+        advice = f"Check the connection, and try again in {_PAUSE_MINUTES} minutes"
+        silent = f"{problem}: {archive.server} doesn't answer in time. {advice}"
+        too_slow = f"{problem}: it took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
+        if archive.server in self._silent or _is_recent(self._locate_timeout(archive.server), _PAUSE_MINUTES * 60):
+            return silent
         if _is_recent(self._locate_timeout(archive), _PAUSE_MINUTES * 60):
             return too_slow
-        if self._has_answered.get(server) is not False:
-            if exact_sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
-                problem = f"failing pulls took {self._pull_s:g} s, so some charts are left to the next run"
-                return f"{problem}. Raise sources.gitops.timeout_s"
-            try:
-                self._run_pull(archive, timeout_s)
-            except HelmTimeoutError:
-                self._has_answered.setdefault(server, False)
-            except (HelmError, OSError) as error:
-                return f"can't pull the chart {archive.chart.name} {archive.chart.version}: {error}"
-            else:
-                self._has_answered[server] = True
-                return ""
+        if exact_sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
+            return f"{problem}: failing pulls took {self._pull_s:g} s, so it's left to the next run"
+        try:
+            self._run_pull(archive, timeout_s)
+        except (HelmError, OSError) as error:
+            if not (isinstance(error, HelmTimeoutError) or _GAVE_UP.search(str(error))):
+                return f"{problem}: {error}"
+            self._note_timeout(archive)
+            return silent if archive.server in self._silent else too_slow
+        self._answering.add(archive.server)
+        return ""
+
+    def _note_timeout(self, archive: Archive) -> None:
+        """Remember that a chart is slow, and that its server is silent unless it has sent another."""
+        subjects: list[Archive | str] = [archive]
+        if archive.server not in self._answering:
+            self._silent.add(archive.server)
+            subjects.append(archive.server)
         with suppress(OSError):
-            write_whole(self._locate_timeout(archive), b"")
-        return too_slow
+            for subject in subjects:
+                write_whole(self._locate_timeout(subject), b"")
 
     def _run_pull(self, archive: Archive, timeout_s: float) -> None:
         started = time.monotonic()
@@ -290,25 +327,8 @@ def _count_renderers() -> int:
 
 def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> set[str]:
     """Run Helm for each item in parallel, report the progress, and return the warnings."""
-    warnings: set[str] = set()
-    pending: set[Future[str]] = set()
-    with ThreadPoolExecutor(workers) as pool:
-        try:
-            pending.update(pool.submit(run, item) for item in items)
-            while pending:
-                report_progress(f"{step}, {len(items) - len(pending)} of {len(items)}")
-                finished, _ = wait(pending, _WAKE_S, FIRST_COMPLETED)
-                if finished:
-                    future = finished.pop()
-                    pending.remove(future)
-                    warnings.add(future.result())
-        except BaseException:
-            pool.shutdown(wait=False, cancel_futures=True)
-            while running := [future for future in pending if future.running()]:  # one may be about to start Helm
-                stop_helm()
-                wait(running, _WAKE_S)
-            raise
-    return warnings
+    with Pool(workers, stop_helm) as pool:
+        return set(gather(step, [pool.submit(run, item) for item in items]))
 
 
 def _list_pull_arguments(archive: Archive) -> list[str]:

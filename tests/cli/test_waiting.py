@@ -1,0 +1,103 @@
+"""A command that waits says for what, and ends when it's told to. One cause gives one warning."""
+
+import json
+import signal
+import subprocess
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+from kubefolio.cli import main
+from kubefolio.engines.zensical.output import list_broken_links
+from kubefolio.pipeline.rules import fold_unknown_names, judge_pages
+from tests.forking import forked
+from tests.real.servers.faults import delay, reply
+from tests.real.servers.faulty import faulty_http, prometheus_answer
+
+pytestmark = pytest.mark.usefixtures("own_cache")
+FOR_EVER = 3600
+
+
+def write_site(folder, **options):
+    (folder / "docs").mkdir(parents=True)
+    (folder / "docs/index.md").write_text("# Home\n", "utf-8")
+    config = {"site_name": "Attic", "theme": "material", "plugins": [{"kubefolio": options}, "kubefolio/gate"]}
+    (folder / "mkdocs.yml").write_text(json.dumps(config), "utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("module", "source", "number", "line", "code"),
+    [
+        ("kubefolio", "prometheus", signal.SIGINT, "Still querying Prometheus, ", 130),
+        ("kubefolio", "prometheus", signal.SIGTERM, "Still querying Prometheus, ", 143),
+        ("kubefolio", "gitops", signal.SIGTERM, "Still fetching the repository, 0.0 MB", 143),
+        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", -signal.SIGTERM),
+    ],
+)
+def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, line, code):
+    site = tmp_path / "attic"
+    with faulty_http({"/api/v1/query": prometheus_answer([])}) as server:
+        server.faults.set("query_range|info/refs", delay(FOR_EVER))
+        write_site(site, sources={source: {"url": server.url, "timeout_s": FOR_EVER}})
+        child = subprocess.Popen([*forked(module), "build"], cwd=site, stderr=subprocess.PIPE, encoding="utf-8")
+        try:
+            assert any(line in printed for printed in child.stderr)
+            child.send_signal(number)
+            _, rest = child.communicate(timeout=30)
+        finally:
+            child.kill()
+    assert child.returncode == code
+    assert "Traceback" not in rest
+    assert sorted(path.name for path in site.iterdir()) == ["docs", "mkdocs.yml"]
+
+
+def test_queries_that_fail_alike_give_one_line(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with faulty_http() as server:
+        server.faults.set("query=vector", reply(prometheus_answer([])))
+        write_site(tmp_path, sources={"prometheus": server.url})
+        output = CliRunner().invoke(main, ["build", "--private"]).output
+    (line,) = [line for line in output.splitlines() if "404" in line]
+    assert line.endswith(" more). To see why: kubefolio doctor")
+
+
+def test_a_stopped_build_names_the_cause_and_a_remedy_that_fits(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write_site(tmp_path, sources={"kubernetes": {"dump": "gone.yaml"}})
+    output = CliRunner().invoke(main, ["build"]).output
+    assert "gone.yaml" in output
+    assert "snapshot" not in output
+    assert "have a decision" not in CliRunner().invoke(main, ["doctor"]).output
+
+
+def test_a_private_build_names_the_preview_during_an_outage(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    write_site(tmp_path, sources={"kubernetes": "attic"})
+    output = CliRunner().invoke(main, ["build", "--private"]).output
+    assert "kubefolio serve" in output
+    assert "kubefolio snapshot" not in output
+
+
+def test_the_remedy_for_absent_private_values_works(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    write_site(tmp_path, private_values="words.txt")
+    command = ["build", "--markdown", "pages"]
+    remedy = CliRunner().invoke(main, command).output.rpartition("private_values: ")[2].partition("  #")[0]
+    Path("mkdocs.yml").write_text(Path("mkdocs.yml").read_text("utf-8").replace('"words.txt"', remedy), "utf-8")
+    assert CliRunner().invoke(main, command).exit_code == 0
+
+
+@pytest.mark.parametrize(("names", "lines"), [("aaaaa", 5), ("abc", 3), ("abcde", 1)])
+def test_many_unknown_names_have_one_cause_but_a_typo_keeps_its_place(names, lines):
+    mistakes = [f"docs/a.md:{line}: unknown application '{name}'. Use its name" for line, name in enumerate(names)]
+    assert len(fold_unknown_names(list(judge_pages(mistakes)))) == lines
+
+
+@pytest.mark.parametrize(("place", "link"), [("1:14", "gone.md"), ("1:3", "a link"), ("9:1", "a link")])
+def test_zensicals_place_is_only_quoted_if_it_has_a_link(tmp_path, place, link):
+    (tmp_path / "a.md").write_text("Una [alerta](gone.md)\n", "utf-8")
+    printed = f"Warning: page does not exist\n ╭─[ a.md:{place} ]"
+    assert list(list_broken_links(printed, tmp_path)) == [f"docs/a.md: {link}: page does not exist"]
