@@ -10,7 +10,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.engines.zensical.output import list_broken_links
-from kubefolio.pipeline.rules import fold_unknown_names, judge_pages
+from kubefolio.pipeline.rules import fold_alike, judge_pages
 from tests.forking import forked
 from tests.real.servers.faults import delay, reply
 from tests.real.servers.faulty import faulty_http, prometheus_answer
@@ -93,7 +93,7 @@ def test_the_remedy_for_absent_private_values_works(tmp_path, monkeypatch):
 @pytest.mark.parametrize(("names", "lines"), [("aaaaa", 5), ("abc", 3), ("abcde", 1)])
 def test_many_unknown_names_have_one_cause_but_a_typo_keeps_its_place(names, lines):
     mistakes = [f"docs/a.md:{line}: unknown application '{name}'. Use its name" for line, name in enumerate(names)]
-    assert len(fold_unknown_names(list(judge_pages(mistakes)))) == lines
+    assert len(fold_alike(list(judge_pages(mistakes)))) == lines
 
 
 @pytest.mark.parametrize(("place", "link"), [("1:14", "gone.md"), ("1:3", "a link"), ("9:1", "a link")])

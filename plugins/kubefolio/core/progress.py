@@ -34,7 +34,7 @@ class _WaitLog:
         """Write a line if it's due."""
         now = time.monotonic()
         subject = step.partition(",")[0]
-        has_paused = now - self._reported_at > _FIRST_LINE_S  # as between two builds of a preview
+        has_paused = now - self._reported_at > _NEXT_LINE_S  # as between two builds of a preview
         self._reported_at = now
         if subject != self._subject or has_paused:
             self._subject = subject

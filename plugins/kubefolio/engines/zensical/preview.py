@@ -21,7 +21,7 @@ from kubefolio.engines.zensical.output import divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
-from kubefolio.pipeline.rules import fold_unknown_names, judge_pages
+from kubefolio.pipeline.rules import fold_alike, judge_pages
 from kubefolio.rendering.markdown_extension import Prose
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
@@ -64,7 +64,7 @@ class MistakeLog(logging.Handler):
         mistakes += ((logging.WARNING, text) for text in self._read_printed())
         is_settled = self._warnings == prose.warnings  # else a count would be told again as it grows
         self._warnings = list(prose.warnings)
-        folded = fold_unknown_names(list(judge_pages(self._warnings))) if is_settled else []
+        folded = fold_alike(list(judge_pages(self._warnings))) if is_settled else []
         for level, texts in ((logging.ERROR, prose.errors), (logging.WARNING, [problem.text for problem in folded])):
             mistakes += [(level, text) for text in texts if text.startswith("docs/")]  # else its page isn't finished
         for level, text in mistakes:

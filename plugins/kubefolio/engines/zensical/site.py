@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import atexit
 import copy
 import logging
-import os
 import re
 import shutil
 import socket
-import sys
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
@@ -97,13 +94,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     shown = _write_again(file, project, shown, on_log)
             raise PublishError("Zensical has stopped")
         command.silence()
-        atexit.register(_end_threads_and_remove, project)
-
-
-def _end_threads_and_remove(project: Path) -> None:
-    """Replace this process: only that ends Zensical's threads, which write on, and abort while Python shuts down."""
-    remove = "import shutil, sys; shutil.rmtree(sys.argv[1], ignore_errors=True)"
-    os.execv(sys.executable, [sys.executable, "-I", "-c", remove, str(project)])  # noqa: S606  # our own Python
+        command.end_threads_at_exit(project, 0)
 
 
 def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> Language:

@@ -17,10 +17,11 @@ from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
+from kubefolio.facts.problems import UNREADABLE_DUMP
 from kubefolio.privacy.columns import LONGEST_PRIVATE, list_columns
 from kubefolio.sources.kubernetes.objects import Mended
 
-UNREADABLE = "the output of kubectl can't be read"
+UNREADABLE = UNREADABLE_DUMP
 MAX_FILE_BYTES = 500_000_000
 MAX_YAML_BYTES = 100_000_000
 MAX_JSON_VALUES = 15_000_000

@@ -3,9 +3,11 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from kubefolio.core.frozen import frozen
+from kubefolio.core.threads import wait_for
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.network import Service
@@ -80,7 +82,8 @@ def choose_candidate(candidates: Sequence[Candidate], kubernetes: KubernetesSett
     for candidate in candidates[:MOST_TRIED]:
         settings = PrometheusSettings(url=candidate.url, timeout_s=TIMEOUT_S)
         try:
-            series = Store(reach_through_proxy(settings, kubernetes), now).ask(_WATCHES_CLUSTER).series
+            store = Store(reach_through_proxy(settings, kubernetes), now)
+            series = wait_for("querying Prometheus", partial(store.ask, _WATCHES_CLUSTER)).series
         except ProxyError as error:
             errors.append(error)
             continue

@@ -24,7 +24,7 @@ from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.files import write_whole
 from kubefolio.core.processes import count_workers
 from kubefolio.core.threads import Pool, end_if_stopped, gather
-from kubefolio.facts.problems import SourceProblem
+from kubefolio.facts.problems import CANNOT_PULL, CANNOT_RENDER, SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import MAX_RENDER_S, spend
@@ -216,6 +216,8 @@ class RemoteCharts:
                     slots.release()
 
         warnings = _run_all("asking chart servers", pull_first, first.values(), _MAX_SERVERS)
+        if self._answering:  # silent servers mustn't use up the time of those that work
+            self._failed_pulls_s.clear()
         others = [archive for archive in slow_last if archive != first[archive.server]]
         return warnings | _run_all("pulling charts", self._pull, others, MAX_PARALLEL)
 
@@ -225,9 +227,9 @@ class RemoteCharts:
         Only failing pulls count towards the total time, so any number of charts can come from servers that work.
         """
         timeout_s, option = min((self._timeout_s, "chart_timeout_s"), (self._pull_s, "timeout_s"))
-        problem = f"can't pull the chart {archive.chart.name} {archive.chart.version}"
+        problem = f"{CANNOT_PULL} {archive.chart.name} {archive.chart.version}"
         advice = f"Check the connection, and try again in {_PAUSE_MINUTES} minutes"
-        silent = f"{problem}: {archive.server} doesn't answer in time. {advice}"
+        silent = f"{problem}: {archive.server} doesn't answer in time. {advice}. If it's only slow, see {option}"
         too_slow = f"{problem}: it took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
         if archive.server in self._silent or _is_recent(self._locate_timeout(archive.server), _PAUSE_MINUTES * 60):
             return silent
@@ -238,7 +240,8 @@ class RemoteCharts:
         try:
             self._run_pull(archive, timeout_s)
         except (HelmError, OSError) as error:
-            if not (isinstance(error, HelmTimeoutError) or _GAVE_UP.search(str(error))):
+            seems_silent = archive.server not in self._answering and _GAVE_UP.search(str(error))
+            if not (seems_silent or isinstance(error, HelmTimeoutError)):
                 return f"{problem}: {error}"
             self._note_timeout(archive)
             return silent if archive.server in self._silent else too_slow
@@ -280,7 +283,7 @@ class RemoteCharts:
                 write_whole(failure, reason.encode())
         except OSError as error:
             reason = str(error)
-        return f"can't render the release {request.name!r}: {reason}" if reason else ""
+        return f"{CANNOT_RENDER} {request.name!r}: {reason}" if reason else ""
 
     def _run_template(self, request: Request) -> str:
         """Save the manifests that `helm template` prints, or return why there are none."""
