@@ -85,3 +85,18 @@ def test_a_part_of_its_name_finds_a_node_and_a_last_hyphen_finds_no_more(tmp_pat
             assert node in results.locator("a").all_text_contents()[:3], typed
         results.get_by_role("link", name="talos-w-01", exact=True).click()
         expect(page.locator("tr:target")).to_contain_text("talos-w-01")
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_flags_paths_and_names_beside_punctuation_are_found(engine, tmp_path, serve_site, browser):
+    site = SmallSite(tmp_path, engine)
+    site.configure(only=["applications"], look=True)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
+    command = "velero --restore-volumes --all -xzf /etc/frobnik/main.toml --stage=blorp $DB_QUUX <pod> {.spec.wumpus}"
+    site.write("docs/steps.md", f"# Steps\n\nIn the store (Quillbase):\n\n```bash\n{command}\n```\n")
+    site.succeed("build", "--private")
+    with browser.page() as page:
+        settle(page, serve_site(tmp_path / "site").url)
+        page.keyboard.press("/")
+        for typed in (*command.split()[1:], "frobnik", "main.toml", "blorp", "Quillbase", "wumpus", "velero --all"):
+            assert "/steps/" in search(page, OUR_SEARCH, typed), typed
