@@ -1,9 +1,9 @@
-"""Which controls of the Pod Security Standards a pod template breaks, as of Kubernetes 1.34.
+"""Which controls of the Pod Security Standards a pod template breaks, as of Kubernetes 1.35.
 
 Only the names of the fields are kept, never their values.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 import msgspec
 
@@ -150,7 +150,11 @@ Containers = Sequence[ConfinementWire] | None
 
 
 def find_host_access(
-    containers: Containers, init_containers: Containers, pod: UserWire | None, *host_settings: object
+    containers: Containers,
+    init_containers: Containers,
+    pod: UserWire | None,
+    *host_settings: object,
+    host_users: bool | None = None,
 ) -> tuple[str, ...]:
     """Return the fields that the baseline standard forbids. `host_settings` are the values of HOST_SETTINGS."""
     pod = pod or UserWire()
@@ -160,6 +164,8 @@ def find_host_access(
         fields.add("sysctls")
     for container in (*(containers or ()), *(init_containers or ())):
         fields.update(_check_container(container))
+    if host_users is False:
+        fields.discard("procMount")
     return tuple(sorted(fields))
 
 
@@ -196,8 +202,12 @@ def _check_container(container: ConfinementWire) -> Iterator[str]:
             yield "tcpSocket.host"
 
 
-def find_root_access(containers: Containers, init_containers: Containers, pod: UserWire | None) -> tuple[str, ...]:
+def find_root_access(
+    containers: Containers, init_containers: Containers, pod: UserWire | None, *, host_users: bool | None = None
+) -> tuple[str, ...]:
     """Return which of `runAsNonRoot` and `runAsUser` break the restricted standard."""
+    if host_users is False:  # in its own user namespace, a pod's root is nobody on the node
+        return ()
     pod = pod or UserWire()
     all_containers = (*(containers or ()), *(init_containers or ()))
     contexts = [container.security_context or SecurityWire() for container in all_containers]
@@ -217,7 +227,15 @@ def read_pod_security(spec: str, container: type[ConfinementWire]) -> dict[str, 
     types = [list[container], list[container], UserWire]  # type: ignore[valid-type]
     host_paths = [f"{spec}.{path}" for path, _ in HOST_SETTINGS.values()]
     host_types = [kind for _, kind in HOST_SETTINGS.values()]
+    users = f"{spec}.hostUsers"
     return {
-        "host_access": convert(find_host_access, *paths, *host_paths, types=[*types, *host_types]),
-        "root_access": convert(find_root_access, *paths, types=types),
+        "host_access": convert(
+            _with_users(find_host_access), users, *paths, *host_paths, types=[bool, *types, *host_types]
+        ),
+        "root_access": convert(_with_users(find_root_access), users, *paths, types=[bool, *types]),
     }
+
+
+def _with_users(find: Callable[..., tuple[str, ...]]) -> Callable[..., tuple[str, ...]]:
+    """Return a check that takes `hostUsers` as its first value."""
+    return lambda host_users, *values: find(*values, host_users=host_users)

@@ -271,13 +271,14 @@ def _read_amounts(amounts: dict[str, Amount]) -> Resources:
     return resources
 
 
-def _read_own_spec(  # one for each path
+def _read_own_spec(  # noqa: PLR0917  # one for each path
     owners: list[OwnerReference] | None,
     main: list[InitContainerWire] | None,
     init: list[InitContainerWire] | None,
     context: UserWire | None,
     account: str | None,
     automount: bool | None,  # noqa: FBT001
+    host_users: bool | None,  # noqa: FBT001
     *host_settings: object,
 ) -> PodSpec | None:
     if _is_of_workload(owners):
@@ -289,8 +290,8 @@ def _read_own_spec(  # one for each path
         init_containers=containers(init_wires, context),
         service_account=Text(account or ""),
         automount_token=automount,
-        host_access=find_host_access(main_wires, init_wires, context, *host_settings),
-        root_access=find_root_access(main_wires, init_wires, context),
+        host_access=find_host_access(main_wires, init_wires, context, *host_settings, host_users=host_users),
+        root_access=find_root_access(main_wires, init_wires, context, host_users=host_users),
     )
 
 
@@ -301,6 +302,7 @@ _OWN_SPEC = {
     "spec.securityContext": UserWire,
     "spec.serviceAccountName": str,
     "spec.automountServiceAccountToken": bool,
+    "spec.hostUsers": bool,
     "spec.hostNetwork": bool,
     "spec.hostPID": bool,
     "spec.hostIPC": bool,

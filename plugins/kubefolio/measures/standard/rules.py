@@ -409,7 +409,7 @@ RULES: tuple[Rule, ...] = (
         title="Runs as non-root",
         why="If a process that runs as root escapes its container, it's root on the node.",
         checked="Each container or its pod sets runAsNonRoot: true, and none sets runAsUser: 0, as the restricted "
-        "Pod Security Standard requires. A user ID alone doesn't count.",
+        "Pod Security Standard requires. A user ID alone doesn't count. A pod with hostUsers: false passes.",
         fix="Set securityContext.runAsNonRoot: true for the pod. "
         "If the image's user is root or isn't a number, set runAsUser too. If the image needs root, exempt it.",
         check=check_non_root,

@@ -112,7 +112,7 @@ def named(value: Plain, kind: str) -> list[Body]:
     } for name, item in pairs if name]  # fmt: skip
 
 
-KUBE_VERSION = {"Version": "v1.34.0", "GitVersion": "v1.34.0", "Major": "1", "Minor": "34"}
+KUBE_VERSION = {"Version": "v1.35.0", "GitVersion": "v1.35.0", "Major": "1", "Minor": "35"}
 TEMPLATES = (".yaml", ".yml", ".json", ".tpl")
 NO_FILE = re.compile(r"(templates|charts)/|(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)\Z")
 UNUSUAL_API = re.compile(r"openshift\.io|^(extensions|apps|batch|policy|autoscaling|networking\.k8s\.io)/v\dbeta")
