@@ -10,7 +10,6 @@ from kubefolio.facts.delivery import RUNNING_KINDS, GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.model.status.health import waits_for_address
 from kubefolio.model.status.workload_health import STARTING, TIME_TO_START
 
 _TIME_TO_BUILD = timedelta(minutes=3)
@@ -47,8 +46,7 @@ def _finish_rollout(facts: FactSet, deployment: Workload, ready: int, *, has_tro
         return _exchange(facts, "deployments", deployment, counted)
     unfinished = "Degraded" if deployment.progress == "failed" else "Progressing"
     for application in seen(facts.argocd_applications):
-        is_unfinished = application.health == unfinished and not waits_for_address(application, facts)
-        if is_unfinished and _runs_only(application, deployment):
+        if application.health == unfinished and _runs_only(application, deployment):
             healthy = replace(application, health=Untrusted("Healthy"))
             facts = _exchange(facts, "argocd_applications", application, healthy)
     is_under_way = deployment.progress in ("updating", "failed")
