@@ -48,7 +48,7 @@ def answer(facts, *lines):
         (["1", "1"], ["internet", "internet"]),
         (["'*.example.org',", "n"], ["internet", "network"]),
         (["entrypoint/websecure"], ["internet", "internet"]),
-        (["All"], ["internet", "internet"]),
+        (["All", "yes"], ["internet", "internet"]),
         (["none", "No"], ["network", "network"]),
         ([" ", ""], ["unknown", "unknown"]),
     ],

@@ -134,6 +134,8 @@ class ApplicationSet(Namespaced, frozen=True):
     generators: Public[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
     has_error: Public[bool | Missing] = NOT_RECORDED
     """Whether it fails to generate or update its Applications, which then stay as they were."""
+    affixes: Private[tuple[Untrusted, ...]] = ()
+    """The fixed words that begin and end the names of its Applications."""
 
 
 class Project(Namespaced, frozen=True):

@@ -72,6 +72,8 @@ class Way(msgspec.Struct, frozen=True, omit_defaults=True):
     """The hosts whose name alone is no URL, for the port of their listener or the rule of their tunnel."""
     is_dead_end: Public[bool] = False
     """Whether it's open, but none of its requests reaches a pod."""
+    is_inferred: Public[bool] = False
+    """Whether a stated zone only follows from what the owner says about something else, or leaves out."""
 
 
 class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):

@@ -258,6 +258,8 @@ class DeclaredApplicationSet(msgspec.Struct, frozen=True, kw_only=True):
     generators: Public[tuple[Untrusted, ...] | Missing] = NOT_RECORDED
     sync_wave: Public[int | Missing | None] = NOT_RECORDED
     deployed: Public[bool | Missing] = NOT_RECORDED
+    affixes: Private[tuple[Untrusted, ...]] = ()
+    """The fixed words that begin and end the names of its Applications."""
 
 
 class DeclaredDocument(msgspec.Struct, frozen=True, order=True):

@@ -208,6 +208,14 @@ def _count_applications(count: int | None, resources: list[ObjectWire] | None) -
     return len(made(resources)) if count is None else count
 
 
+def list_affixes(template: str | None) -> tuple[Text, ...]:
+    """Return the fixed words at the ends of a name template: `my-apps` for `my-apps-{{path.basename}}`."""
+    if not template or "{{" not in template:
+        return ()
+    ends = (template.partition("{{")[0], template.rpartition("}}")[2])
+    return tuple(Text(words) for end in ends if (words := end.strip("-. \n")))
+
+
 def name_generators(generators: Iterable[Iterable[str]] | None) -> tuple[Text, ...]:
     """Return the types of an ApplicationSet's generators, such as `git` and `matrix`, from the keys of each."""
     keys = chain.from_iterable(generators or ())
@@ -375,6 +383,7 @@ INTEGRATION = Integration(
             applications=convert(made, "status.resources"),
             rolling_sync=convert(is_rolling, "spec.strategy", "status.applicationStatus"),
             applications_count=convert(_count_applications, "status.resourcesCount", "status.resources"),
+            affixes=convert(list_affixes, "spec.template.metadata.name"),
             has_error=convert(_has_error, "status.conditions"),
             generators=convert(name_generators, "spec.generators", types=[list[dict[str, msgspec.Raw]]]),
         ),

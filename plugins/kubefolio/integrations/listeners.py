@@ -16,6 +16,7 @@ from kubefolio.facts.routing import ParentRef, RouteRule
 from kubefolio.integrations.shared.addresses import covers
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.entrances import (
+    WEB,
     WEB_PORTS,
     Attachment,
     Detachment,
@@ -150,7 +151,9 @@ def _attach(facts: FactSet, route: Route, parent: ParentRef) -> Sequence[Attachm
         if parent.kind == "Gateway" and not parent.accepted and not facts.gateways.gap():
             return [Detachment(route, NO_GATEWAY)]
         unread = Entrance("gateway", name, could_have=partial(_is_named_after, name))
-        return [Attachment(route, rule, unread, route.tls or None) for rule in list_rules(route)]
+        # Traefik's chart makes this Gateway, with a listener for each entry point and of its name.
+        served = frozenset({parent.section}) if parent.section and parent.name == "traefik-gateway" else WEB
+        return [Attachment(route, rule, unread, route.tls or None, ports=served) for rule in list_rules(route)]
 
     offered = (listener_set or gateway).listeners
     listeners = [listener for listener in offered if _allows(listener, route, parent)]

@@ -13,7 +13,7 @@ from kubefolio.model.application_type import Application
 from kubefolio.model.draft import Draft
 from kubefolio.model.exposure import judge_ways, list_ways
 from kubefolio.model.grouping.drafts import list_drafts
-from kubefolio.model.grouping.short_names import add_short_names
+from kubefolio.model.grouping.short_names import add_short_names, find_stems
 from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
 from kubefolio.model.software import plain, software_catalogue
@@ -51,7 +51,8 @@ def applications(facts: FactSet) -> tuple[Application, ...]:
         identity = identities.get((draft.namespace, draft.stated_name or draft.name, draft.environments))
         finished.append(_finish(draft, facts, software, team, None if is_stated else identity))
     finished.sort(key=lambda application: (application.name, application.namespace, application.key))
-    return tuple(add_short_names(finished, renamed={draft.stated_name for draft in drafts}))
+    renamed = {draft.stated_name for draft in drafts}
+    return tuple(add_short_names(finished, renamed, find_stems(finished, facts)))
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:

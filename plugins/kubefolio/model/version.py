@@ -236,6 +236,9 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     # The software is known here, so a name such as `pilot` needs no maker.
     upstream_names = {parse_image(image).name for image in software.images} if software else set()
     listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
+    # An operator's database has no workload, though the CronJob that backs it up may be one.
+    of_pods = (image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images)
+    listed = listed or [image for image in of_pods if catalogue.is_image_of(image, software)]
     if listed:
         return _without_frontend(listed)
     # The version of Grafana isn't that of a bundle which contains it.

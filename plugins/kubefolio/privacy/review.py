@@ -62,11 +62,13 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     collected = names.found
     images = sorted(set(map(name_image, collected["images"])))
     titles = sorted({*collected["names"], *filter(names.is_common_name, collected["applications"])})
-    software = (name for name in (*titles, *images) if name not in names.own)
+    own = {*names.list_reviewable(), *names.shown_by_stem.intersection(published, names.own)}
+    by_stem = names.shown_by_stem - own
+    software = (name for name in (*titles, *images) if name not in names.own or name in by_stem)
     hosts = (*collected["hosts"], *map(image_host, images), *map(url_host, collected["urls"]))
     domains = _group_domains(hosts, shown, names)
     groups = (
-        group("names", "Your own names", sorted(names.list_reviewable()), decisions.names.others, "ask"),
+        group("names", "Your own names", sorted(own), decisions.names.others, "ask"),
         group("software", "Public software", software, decisions.software, "publish"),
         *sorted(domains, key=lambda domain_group: set(domain_group.answers.values()) == {"alias"}),
         group("nodes", "Nodes", collected["nodes"], decisions.nodes, "alias"),

@@ -129,7 +129,9 @@ def has_question(facts: FactSet) -> bool:
 
 def can_ask(facts: FactSet) -> bool:
     """Return whether there's anything to ask, if only whether a router forwards a port."""
-    return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_forwardable(facts))
+    return (
+        facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_private_routes(facts))
+    )
 
 
 @frozen
@@ -141,28 +143,59 @@ class _Question:
     """What a yes opens."""
     choices: dict[str, set[str]]
     """The hosts and Services that can be chosen by number, with the applications behind each."""
+    ways: tuple[Way, ...] = ()
+    """The paths through its gateway, as they were before any answer."""
 
 
 def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposure | None:
-    """Ask once about each gateway or class whose zone isn't known. Return None without any answer."""
+    """Ask once about each gateway or class that the internet might reach. Return None without any answer."""
     if not can_ask(facts):
         return None
     _say(_introduce(facts))
     stated = replace(facts.exposure or StatedExposure(), unknown=())
     answered: list[str] = []
     skipped: list[str] = []
+    denied: list[_Question] = []
     for question in _list_questions(facts):
-        if answered and _is_open(state_exposure(facts, stated), question):
+        if answered and _is_stated_open(state_exposure(facts, stated), question):
             answered += question.entries
         elif answer := _ask_one(facts, stated, question, ask):
+            if answer.internet == (stated.internet or ()):
+                denied.append(question)
             stated = answer
             answered += question.entries
-        elif _list_unsettled(facts):
+        elif _list_unsettled(facts) and {way.zone for way in question.ways} != {"network"}:
             skipped += question.entries
     if not answered:
         return None
     unknown = dict.fromkeys([*_list_still_unsorted(facts, answered), *skipped])
-    return _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
+    stated = _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
+    for question in denied:
+        stated = _keep_no(facts, stated, question)
+    return stated
+
+
+def _keep_no(facts: FactSet, stated: StatedExposure, question: _Question) -> StatedExposure:
+    """Return the option with a no about a gateway. If a yes opens the same port, say so, and close single hosts."""
+    answered = state_exposure(facts, stated)
+    opened = [way for way in _list_ways(answered) if way.zone == "internet"]
+    conflicting = [way for way in opened if way.is_inferred and name_entry(way) in question.entries]
+    closed = []
+    if conflicting:
+        public_hosts = {host for way in opened if not way.is_inferred for host in way.hosts}
+        hosts = {host for way in conflicting for host in way.hosts} - public_hosts
+        closed = sorted(str(host) for host in hosts if is_entry(host) and "*" not in host)
+        _say(_describe_conflict(question, closed))
+    elif any(way.zone == "unknown" for way in question.ways):  # a private address needs no statement
+        closed = [entry for entry in question.entries if entry.lower() not in survey_of(answered).open_names]
+    return replace(stated, network=tuple(dict.fromkeys([*stated.network, *closed])))
+
+
+def _describe_conflict(question: _Question, closed: Sequence[str]) -> Iterator[str]:
+    yield f"Two answers conflict: you said no to {question.subject}, and yes to an entrance with the same port."
+    yield _FORWARDED
+    if closed:
+        yield f"Your no is kept for {shorten(closed, MAX_NAMED)}. If that's wrong, take it out of exposure.network."
 
 
 def _list_still_unsorted(facts: FactSet, answered: Collection[str]) -> list[str]:
@@ -195,8 +228,8 @@ def _list_questions(facts: FactSet) -> Iterator[_Question]:
         hosts = _list_choices(ways) if survey_of(facts).tunnels.hidden else {}  # only a tunnel opens single hosts
         hosts.pop(gateway, None)  # it stands for a route without a known host, but would open all others too
         subject = f"{shorten(names, 3)} through {gateway}"
-        yield _Question(subject, [gateway], hosts if len(hosts) <= _MAX_CHOICES else {})
-    if not (by_gateway or others):  # a tunnel can only lead straight to Services
+        yield _Question(subject, [gateway], hosts if len(hosts) <= _MAX_CHOICES else {}, tuple(ways))
+    if not (_list_unknown_ways(facts) and (by_gateway or others)):  # a tunnel can only lead straight to Services
         for application in _list_unsettled(facts):
             for service in application.services:
                 others[f"service/{service.namespace}/{service.name}"] = {application.name}
@@ -206,7 +239,7 @@ def _list_questions(facts: FactSet) -> Iterator[_Question]:
 
 def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
     """Return the paths to ask about, with the names of their applications, by their gateway's entry."""
-    in_question = set(_list_unknown_ways(facts) or _list_forwardable(facts))
+    in_question = {*_list_unknown_ways(facts), *_list_private_routes(facts)}
     before_routes = {step for way in in_question if way.through in GATEWAY_KINDS for step in way.hops}
     by_gateway = defaultdict[str, dict[Way, set[str]]](dict)
     for application in _list_applications(facts):
@@ -235,11 +268,10 @@ def _list_choices(ways: Mapping[Way, set[str]]) -> dict[str, set[str]]:
     return dict(sorted(behind.items()))
 
 
-def _is_open(facts: FactSet, question: _Question) -> bool:
-    """Return whether the internet reaches all that a question is about, as after a yes for the same port."""
-    ways = (way for application in _list_applications(facts) for way in application.ways)
-    asked = (way for way in ways if {name_entry(way), *name_exactly(way)}.intersection(question.entries))
-    return {way.zone for way in asked} == {"internet"}
+def _is_stated_open(facts: FactSet, question: _Question) -> bool:
+    """Return whether an earlier answer has named all that a question is about, as `*.example.com` may."""
+    asked = (way for way in _list_ways(facts) if {name_entry(way), *name_exactly(way)}.intersection(question.entries))
+    return {(way.zone, way.is_inferred) for way in asked} == {("internet", False)}
 
 
 def _ask_one(
@@ -338,12 +370,18 @@ def _list_applications(facts: FactSet) -> tuple[Application, ...]:
 
 def _list_forwardable(facts: FactSet) -> list[Way]:
     """Return the private routes of a cluster where neither an object nor the owner speaks of the internet."""
-    ways: list[Way] = []
-    for application in _list_applications(facts):
-        ways += application.ways
-    if facts.exposure or any(way.zone == "internet" for way in ways):
+    return [] if any(way.zone == "internet" for way in _list_ways(facts)) else _list_private_routes(facts)
+
+
+def _list_ways(facts: FactSet) -> list[Way]:
+    return [way for application in _list_applications(facts) for way in application.ways]
+
+
+def _list_private_routes(facts: FactSet) -> list[Way]:
+    """Return the routes at private addresses, to which a router may forward; none once the owner has answered."""
+    if facts.exposure:
         return []
-    ways = [way for way in ways if way.entrance not in list_tailnet_entrances(facts)]
+    ways = [way for way in _list_ways(facts) if way.entrance not in list_tailnet_entrances(facts)]
     return [way for way in ways if way.zone == "network" and way.hosts and way.through not in ("service", "tailnet")]
 
 

@@ -18,7 +18,9 @@ from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.core.files import package_path
+from kubefolio.core.mermaid import may_have_diagram
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.pipeline.own_pages.page_files import read_leniently
 from kubefolio.privacy.decisions import FILE
 from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits, save_edits
 from kubefolio.scaffold.join.engine import find_engines
@@ -27,6 +29,11 @@ from kubefolio.scaffold.starter import name_cluster
 
 _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
 """Plugins that make the menu → the file that they read."""
+_OTHER_MERMAID = (
+    "Your site now serves Mermaid 11 itself. Zensical loads Mermaid 12 from a CDN, so diagrams may look different.\n"
+    "To keep them as they were, put that version's mermaid.min.js into docs/, and list it in extra_javascript.\n"
+    "Then approve the script: kubefolio review --all"
+)
 
 
 def can_join(folder: Path) -> bool:
@@ -103,6 +110,9 @@ def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str
     for plugin, file in _MENU_FILES.items():
         if plugin in list_plugins(config):
             yield f"{plugin} makes your menu. If your {file} lists all sections, add {options['prefix']} to it."
+    pages = (folder / str(config.get("docs_dir") or "docs")).rglob("*.md")
+    if options.get("engine") == "zensical" and any(may_have_diagram(read_leniently(page)) for page in pages):
+        yield _OTHER_MERMAID
     stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
     if options.get("engine") == "zensical":
         yield f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`."

@@ -1,9 +1,10 @@
 """What pages call an application: `jellyfin` for `attic-media-jellyfin`.
 
 The names of an application's places are taken off both ends of its name. Its places are its cluster, its namespace,
-and its groups: the project, the object that generates it, and the folders above its own. Clusters rarely state their
-name, so a word that begins or ends most names counts as one too. The owner can always leave that word out, but pages
-only do so if nearly all names have it, and it isn't a word like `backend`.
+and its groups: the project, the object that generates it, and the folders above its own. The fixed words of an
+ApplicationSet's name template go too. Clusters rarely state their name, so a word that begins or ends most names
+counts as one too. The owner can always leave that word out, but pages only do so if nearly all names have it, and it
+isn't a word like `backend`.
 
 The rest has to identify the application:
 
@@ -16,10 +17,11 @@ The rest has to identify the application:
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import filterfalse, pairwise
 
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import (
     ALIASED,
@@ -31,6 +33,7 @@ from kubefolio.facts.kinship import (
     list_runs,
     name_folder,
 )
+from kubefolio.facts.merge import seen
 from kubefolio.facts.software import find_known
 from kubefolio.facts.stages import HOMES, PRODUCTION, STAGES
 from kubefolio.model.application_type import Application
@@ -43,16 +46,22 @@ _BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
 """Without its last word, `wiki-staging` would pass for the real wiki."""
 
 
-def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> Iterator[Application]:
+def add_short_names(
+    every: Sequence[Application], renamed: Collection[str], stems: Mapping[str, str] | None = None
+) -> Iterator[Application]:
     """Yield the applications with their short names. The names in `renamed` are the owner's, and stay whole."""
+    stems = stems or {}
     named = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
     from_git = [each for each in named if each.gitops or each.declared]
     full_names = {each.name for each in from_git or named}
     cluster_words = _find_cluster_words(full_names, _MOST)
     sure_words = set(filterfalse(is_component, _find_cluster_words(full_names, _NEARLY_ALL)))
     candidates = {each: _list_candidates(each, cluster_words) for each in named if each.name not in renamed}
+    for application in every:
+        if application.name in stems and application.name not in renamed and not application.is_hidden:
+            candidates.setdefault(application, set()).add(stems[application.name])
     claimants = defaultdict[str, set[str]](set)
-    for application in named:
+    for application in (*named, *candidates):
         for name in (application.name, *application.former_names, *candidates.get(application, ())):
             claimants[name].add(application.name)
     for application in every:
@@ -60,8 +69,29 @@ def add_short_names(every: Sequence[Application], renamed: Collection[str]) -> I
         sure_names = names if sure_words == cluster_words else _list_candidates(application, sure_words)
         unique = [name for name in names if len(claimants[name]) == 1]
         shortest = next(iter(unique), "")
-        shown = next((name for name in unique if name in sure_names), "")
+        shown = next((name for name in unique if name in sure_names or name == stems.get(application.name)), "")
         yield replace(application, shortened=shown, abbreviations=names, shortest=shortest) if names else application
+
+
+def index_affixes(facts: FactSet) -> dict[str, Sequence[str]]:
+    """Return the fixed words of each ApplicationSet's name template that has some."""
+    affixes: dict[str, Sequence[str]] = {}
+    affixes.update((each.name, each.affixes) for each in seen(facts.declared_application_sets) if each.affixes)
+    affixes.update((each.name, each.affixes) for each in seen(facts.application_sets) if each.affixes)
+    return affixes
+
+
+def find_stems(every: Iterable[Application], facts: FactSet) -> dict[str, str]:
+    """Return the names of generated applications, each with what's left without its template's fixed words."""
+    affixes = index_affixes(facts)
+    stems = dict(facts.stems)
+    for application in every:
+        parent = application.declared.application.parent if application.declared else ""
+        owner = application.gitops.owner if application.gitops else parent.partition("ApplicationSet/")[2]
+        fixed = set(affixes.get(owner, ())) - _BEFORE_PRODUCTION
+        if fixed and (candidates := _list_candidates(application, fixed)):
+            stems[application.name] = min(sorted(candidates), key=len)
+    return stems
 
 
 def shorten_recorded(name: str, present: Sequence[Application]) -> str:

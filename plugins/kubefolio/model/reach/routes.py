@@ -24,7 +24,7 @@ from kubefolio.model.reach.ports import (
     widest,
 )
 from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
-from kubefolio.model.reach.statements import EVERYTHING, Statements, list_names
+from kubefolio.model.reach.statements import EVERYTHING, Statement, Statements, list_names
 from kubefolio.model.reach.wiring import Wiring, place_of
 
 UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't recognised", "undecidable")
@@ -163,7 +163,8 @@ class RouteJudge:
             return statement.apply(way)
         if statement and statement.opens:
             self.open_names.update((*names, host.lower()))
-            opened = self._guard_stated(replace(_STATED_OPEN, hops=way.hops), attachment.entrance, guards)
+            by_statement = replace(_STATED_OPEN, hops=way.hops, is_inferred=not _is_about(statement, attachment))
+            opened = self._guard_stated(by_statement, attachment.entrance, guards)
             changes_nothing = way.zone == "internet" or (opened.zone == "network" and way.zone != "unknown")
             return way if changes_nothing else opened
         others = list(self._by_stated_hosts(attachment, host, is_closed=bool(statement)))
@@ -173,6 +174,8 @@ class RouteJudge:
             others.append(Way("unknown", reason=_MAY_SHARE))
         by_others = self._guard_stated(replace(widest(others), hops=way.hops), attachment.entrance, guards)
         own = statement.apply(way) if statement else way
+        if statement and not _is_about(statement, attachment):
+            own = replace(own, is_inferred=True)
         return widest([by_others, own] if own.reason == NO_ADDRESS else [own, by_others])
 
     def _guard_stated(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
@@ -195,7 +198,7 @@ class RouteJudge:
             if host and not serving:  # the owner can mean no other rule
                 yield self._statements.apply(_STATED_OPEN, (), entry)
             elif shares_port and "*" in entry and not attachment.rule.has_host_pattern:
-                yield _STATED_OPEN
+                yield replace(_STATED_OPEN, is_inferred=True)
             elif may_lead_anywhere or any(port.controller in controllers for port in possible):
                 yield Way("unknown", reason=_MAY_MATCH)
 
@@ -253,6 +256,12 @@ class RouteJudge:
         if _is_exact(host) or not _is_exact(asked):
             return True
         return list_ports(attachment).isdisjoint(self._shared.find_serving(asked))
+
+
+def _is_about(statement: Statement, attachment: Attachment) -> bool:
+    """Return whether a matching entry names a route's hosts or its own gateway, and not one that shares its port."""
+    own_names = list_names(attachment.entrance.kind, attachment.entrance.name)
+    return "/" not in statement.entry or statement.entry.lower() in own_names
 
 
 def _fits_port(rule: TunnelRule, attachment: Attachment) -> bool:

@@ -117,7 +117,7 @@ class Survey:
             names = list_names("service", f"{service.namespace}/{service.name}")
             is_settled = self.statements.settles_tunnels and not self.statements.is_unsorted(names)
             by_action = Way("unknown", backends=(place_of(service),), reason=UNREAD_ACTION)
-            ways = [*ways, replace(CLOSED, is_stated=True) if is_settled else by_action]
+            ways = [*ways, replace(CLOSED, is_stated=True, is_inferred=True) if is_settled else by_action]
         ways = list(map(self._settle, ways))
         if ways and (reason := check_service(self._facts, place_of(service))):
             ways = [replace(way, is_dead_end=bool(way.through) and not way.is_entrance) for way in ways]
@@ -140,7 +140,7 @@ class Survey:
         names = [name_entry(way), *list_names(way.through, way.entrance), *way.hosts]
         if self.tunnels.lacks_answer or not self.statements.settles_tunnels or self.statements.is_unsorted(names):
             return doubt(way, way.reason or self.tunnels.hidden)
-        return replace(way, is_stated=way.zone != "unknown")
+        return way if way.zone == "unknown" else replace(way, is_stated=True, is_inferred=True)
 
     def _has_stated_route(self, service: Service) -> bool:
         attachments = self._wiring.leading_to.get(place_of(service), ())
@@ -192,6 +192,7 @@ class Survey:
                 reason=way.reason,
                 is_stated=way.is_stated,
                 is_entrance=True,
+                is_inferred=way.is_inferred,
             )
         ]
 

@@ -1,15 +1,17 @@
 """How tunnels, gateways, routes and Services are connected, from the evidence of every integration."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
-from kubefolio.facts.exposure import Backend
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.exposure import Backend, Hop
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
+from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.backends import index_services
-from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance
+from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance, hop, list_rules
 from kubefolio.model.reach.tunnels import Tunnel, list_tunnels
 
 
@@ -48,7 +50,7 @@ class Wiring:
             entrances += integration.list_entrances(facts)
             for relay, backend in integration.list_relays(facts):
                 self.relays[relay].append(backend)
-            for result in integration.list_attachments(facts):
+            for result in _doubt_guesses(integration.list_attachments(facts), facts):
                 if isinstance(result, Detachment):
                     self.detachments.append(result)
                 else:
@@ -106,3 +108,20 @@ def _identify(entrance: Entrance) -> object:
         entrance.hops,
         services,
     )
+
+
+def _doubt_guesses(results: Iterable[Attachment | Detachment], facts: FactSet) -> Iterator[Attachment | Detachment]:
+    """Yield the results. A route that was guessed from a chart's values isn't refused, but has an unknown gateway."""
+    for result in results:
+        route = result.route
+        if isinstance(result, Detachment) and result.is_mistake and hop(route.kind, route) in _list_guessed(facts):
+            unknown = Entrance("gateway", UNKNOWN_CLASS)
+            yield from (Attachment(route, rule, unknown, route.tls or None) for rule in list_rules(route))
+        else:
+            yield result
+
+
+@once
+def _list_guessed(facts: FactSet) -> frozenset[Hop]:
+    declared = () if facts.deployments.was_asked else seen(facts.declared_applications)
+    return frozenset(step for application in declared if application.network for step in application.network.guessed)

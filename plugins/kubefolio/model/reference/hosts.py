@@ -202,7 +202,7 @@ def _read_reach(entry: _Entry) -> Iterator[Line]:
     way = widest(each.way for each in entry.served)
     yield show(Reach(way.zone))
     if way.is_stated:
-        yield remark(mark("as the owner states"))
+        yield remark(mark("inferred from the owner's list") if way.is_inferred else mark("as the owner states"))
 
 
 def _read_gateways(entry: _Entry) -> Iterable[Line]:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from msgspec.structs import asdict, replace
+
 from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Resources
@@ -75,7 +77,13 @@ def _read_image(entry: _Entry) -> Iterator[Line]:
 def _read_requests(entry: _Entry) -> Iterator[Line]:
     if entry.runner and entry.container:
         template = entry.runner.template
-        yield from _describe_resources(entry.container.requests, template.pod_requests if template else None)
+        yield from _describe_resources(_default_requests(entry.container), template.pod_requests if template else None)
+
+
+def _default_requests(container: Container) -> Resources:
+    """Return a container's requests as its pods get them: Kubernetes copies a limit that has no request."""
+    unset = (name for name, amount in asdict(container.requests).items() if isinstance(amount, Missing))
+    return replace(container.requests, **{name: getattr(container.limits, name) for name in unset})
 
 
 def _read_limits(entry: _Entry) -> Iterator[Line]:

@@ -20,7 +20,7 @@ from markupsafe import Markup
 
 from kubefolio.core.language import current_language, localise, tr
 from kubefolio.facts.metrics import Point
-from kubefolio.measures.base import Unit, format_value
+from kubefolio.measures.base import Unit, format_value, is_upper_bound
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.encode import encode, fill, format_day, keep_hyphenated
 from kubefolio.rendering.components.usage import qualify
@@ -207,9 +207,9 @@ def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window,
     if is_flat:
         return tr("All points at {amount}", amount=amount)
     day = format_day(peak.at, window.end)
-    if not peaks:
+    may_be_higher = not peaks or peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at steps
+    if not peaks or (may_be_higher and is_upper_bound(amount)):
         return tr("Highest point {amount}, on {day}", amount=amount, day=day)
-    may_be_higher = peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at a query's steps
     words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=may_be_higher), day=day)
     # The present value of a node that has just booted, for one, is about a shorter time.
     if peaks.average_minutes and any(format_amount(point.value, unit) == amount for point in peaks.points):

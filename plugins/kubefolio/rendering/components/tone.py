@@ -40,4 +40,7 @@ def node_state(node: Node) -> State:
         return State("Not ready", "bad")
     if isinstance(node.ready, Missing):
         return State("Unknown")
+    for condition in node.conditions:
+        if condition.type.endswith("Pressure") and condition.status == "True":  # the kubelet evicts pods
+            return State(condition.type, "warn")
     return State("Ready", "good") if node.schedulable else State("Cordoned", "warn")

@@ -15,7 +15,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import missing_workloads
 from kubefolio.facts.metrics import Point
 from kubefolio.measures import Catalogue
-from kubefolio.measures.base import Unit, format_value
+from kubefolio.measures.base import Unit, format_value, is_upper_bound
 from kubefolio.measures.promql import answer
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.pods import PodMeter
@@ -55,6 +55,8 @@ class Use:
 
 def qualify(amount: str, *, is_partial: bool) -> str:
     """Return an amount, as a lower bound if a part of it isn't known."""
+    if is_partial and is_upper_bound(amount):
+        amount = "0"
     return f"≥\N{NO-BREAK SPACE}{amount}" if is_partial else amount
 
 

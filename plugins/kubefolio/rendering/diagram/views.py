@@ -76,7 +76,7 @@ def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram
 def _describe_count(world: World, count: int) -> str:
     """Return a number of applications in words, with "At least" if their list may be incomplete."""
     applications = trn("{count} application", "{count} applications", count)
-    if world.measured["applications.total"].gap:
+    if world.may_have_more:
         return tr("At least {applications}", applications=applications)
     return applications
 

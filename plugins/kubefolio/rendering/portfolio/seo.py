@@ -43,7 +43,7 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
     counts["internet"] -= sum(is_only_entrance(member.ways) for member in applications if member.zone == "internet")
     zones: Zones = tuple((zone, counts[zone], name_zone(site, zone)) for zone in NAMES if counts.get(zone))
     runs = trn("{count} application.", "{count} applications.", len(applications)) if zones else ""
-    if zones and portfolio.world.unread_notice:
+    if zones and portfolio.world.may_have_more:
         runs = trn("At least {count} application.", "At least {count} applications.", len(applications))
     text = f"{profile.says or profile.lead} {runs}"
     with keep_results("cards", portfolio.site_name, site.language) as results:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TypeVar
 
 from kubefolio.core.frozen import frozen
@@ -28,8 +29,12 @@ class Grounds:
     """A line of configuration, which the note introduces."""
 
 
-def explain(topic: str, verdict: Verdict[T], word: Callable[[T], str], note: str = "") -> Grounds:
+def explain(
+    topic: str, verdict: Verdict[T], word: Callable[[T], str], note: str = "", *, for_owner: bool = True
+) -> Grounds:
     """Return the row of a verdict. `word` words its value, and `note` goes with one that evidence shows."""
+    if not for_owner and isinstance(verdict, NotKnown | Stated):  # visitors can't set options
+        verdict = replace(verdict, setting="")
     if isinstance(verdict, NotKnown):
         reason = tr("Reason: {reason}.", reason=tr_known(verdict.reason.missing))
         if "{unknown:" in verdict.setting:

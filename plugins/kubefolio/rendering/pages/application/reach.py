@@ -8,9 +8,9 @@ from functools import partial
 
 from kubefolio.core.language import tr, tr_known
 from kubefolio.model.applications import Application
-from kubefolio.model.exposure import is_only_entrance
+from kubefolio.model.exposure import is_inferred, is_only_entrance
 from kubefolio.model.guesses import has_guessed_exposure
-from kubefolio.model.verdict import Shown
+from kubefolio.model.verdict import Shown, Stated
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.base import World
@@ -22,9 +22,12 @@ def explain_exposure(world: World, application: Application) -> Iterator[Grounds
     verdict = application.exposure
     if isinstance(verdict, Shown):
         verdict = replace(verdict, evidence=tuple(step for step in verdict.evidence if not is_hidden(step.name)))
-    elif world.facts.edition == "public":  # its names may be aliases, and visitors can't set options
-        verdict = replace(verdict, setting="")
-    yield explain(tr("Reachable from"), verdict, partial(name_zone, world.site), _write_note(world, application))
+    note = _write_note(world, application)
+    is_private = world.facts.edition == "private"
+    grounds = explain(tr("Reachable from"), verdict, partial(name_zone, world.site), note, for_owner=is_private)
+    if isinstance(verdict, Stated) and is_inferred(application.ways):
+        grounds = replace(grounds, note=tr("Inferred from the owner's list of what's public."))
+    yield grounds
     if world.site.shows_gaps:
         yield from _explain_sign_in(application)
         yield from _explain_closed_routes(application)

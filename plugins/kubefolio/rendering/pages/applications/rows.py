@@ -14,6 +14,7 @@ from kubefolio.facts.network import ZONES
 from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.model.usage.pods import CurrentUsage
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.condition import Condition
 from kubefolio.rendering.components.links import relative, team_page
 from kubefolio.rendering.components.notice import Site
@@ -137,7 +138,7 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
         namespaces=[*record.namespaces],
         remarks=list_known(record.remarks),
         addresses=list_known(record.addresses),
-        full_name=application.name if application.shortened else "",
+        full_name=if_public(application.name) if application.shortened else "",
     )
 
 

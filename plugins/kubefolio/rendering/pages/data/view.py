@@ -77,6 +77,7 @@ class DataView:
     more_problems: int
     exceptions: list[FileRow] | None
     """None if the site isn't scanned."""
+    is_private: bool = False
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -93,6 +94,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         problems=[_describe_problem(problem) for problem in problems[:MAX_PROBLEMS]],
         more_problems=len(problems[MAX_PROBLEMS:]),
         exceptions=_list_exceptions(world.site),
+        is_private=world.site.is_private,
     )
     description = tr("What was read for this site, when and from where, and what could not be read.")
     return (Page(DATA, "data/page.md.j2", tr("About this data"), description, view, (), prose=True),)

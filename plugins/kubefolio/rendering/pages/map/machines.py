@@ -98,7 +98,7 @@ def _describe_zone(nodes: Sequence[Node]) -> str:
 
 def _describe_node(node: Node) -> str:
     state = node_state(node)
-    trouble = state.words if state.tone == "bad" else ""
+    trouble = state.words if state.tone == "bad" or (state.is_trouble and node.schedulable) else ""
     role = tr("control plane") if node.is_control_plane and if_public(node.name) else ""  # else its label says so
     return join_known(trouble, role, describe_capacity([node], format_size))
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kubefolio.core.language import tr, trn
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import date_backups
-from kubefolio.model.exposure import is_only_entrance
+from kubefolio.model.exposure import is_inferred, is_only_entrance
 from kubefolio.model.verdict import Stated
 from kubefolio.rendering.components.encode import format_time
 from kubefolio.rendering.pages.application.storage import qualify_date
@@ -37,8 +37,9 @@ def list_steps(
     note = _explain_inside(members) if first.zone == "inside" else ""
     if all(is_only_entrance(member.ways) for member in members):
         note = tr("a gateway for other applications")
-    elif any(isinstance(member.exposure, Stated) for member in members):
-        note = tr("stated by the owner")
+    elif stated := [member for member in members if isinstance(member.exposure, Stated)]:
+        is_indirect = any(is_inferred(member.ways) for member in stated)
+        note = tr("inferred from the owner's list") if is_indirect else tr("stated by the owner")
     elif world.has_cluster and first.zone == "unknown" and not any(member.has_address for member in members):
         note = tr("no exposure found")
     yield Step(tr("Reachable from"), name_zone(world.site, first.zone), note)

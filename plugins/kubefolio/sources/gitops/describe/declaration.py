@@ -11,8 +11,8 @@ from kubefolio.facts.links import find_links
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
-from kubefolio.facts.values import mapping, mappings, nested, string, text
-from kubefolio.integrations.argocd import name_generators
+from kubefolio.facts.values import dotted, mapping, mappings, nested, string, text
+from kubefolio.integrations.argocd import list_affixes, name_generators
 from kubefolio.integrations.shared.entrances import hop
 from kubefolio.sources.gitops.describe import network, storage, volumes
 from kubefolio.sources.gitops.describe.classes import list_classes
@@ -73,7 +73,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
     application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)
     # The file of an ApplicationSet is all its children's, so no one's own.
-    own_file = set() if node.parent.startswith("ApplicationSet/") and obj.line != 1 else {obj.file}
+    own_file = set() if node.parent.startswith("ApplicationSet/") and obj.file in delivery.shared_files else {obj.file}
     home = network.Place(obj.name, application.runs_in or application.namespace)
     referenced = take_assured(list_referenced(uses, delivery.list_visible(node.unit or obj)))
     copied = take_assured(list_copied(node.build, home, delivery.deployed))
@@ -224,6 +224,7 @@ def application_set(node: Node, *, deployed: bool = True) -> DeclaredApplication
         generators=name_generators(map(str, generator) for generator in mappings(obj.spec.get("generators"))),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),
         deployed=deployed,
+        affixes=list_affixes(string(dotted(obj.spec, "template.metadata.name"))),
         parent=Untrusted(node.parent),
         file=Untrusted(obj.file),
         line=obj.line,

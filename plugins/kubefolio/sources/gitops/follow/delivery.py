@@ -1,12 +1,12 @@
 """Follow Applications, Kustomizations and HelmReleases from the roots down: that's what is deployed."""
 
 import hashlib
-from collections import ChainMap, deque
+from collections import ChainMap, Counter, deque
 from collections.abc import Container, Iterable, Mapping
 from copy import copy
 from dataclasses import dataclass, replace
 from functools import partial
-from itertools import pairwise
+from itertools import pairwise, product
 
 import msgspec
 
@@ -86,12 +86,16 @@ class Delivery:
         self._root_folders: set[str] = set()
         self._clusters: list[Cluster] = []
         """The clusters that the manifests followed so far have registered with Argo CD."""
+        self._written_clusters: list[Cluster] = []
+        self.shared_files: set[str] = set()
+        """The files of ApplicationSets, and those from which one generates several Applications."""
 
     def learn(self, objects: Iterable[Obj], patch_files: Container[str] = ()) -> None:
         """Index the Flux sources and ConfigMaps in all files, for references that match nothing seen deployed."""
         self._patch_files = patch_files
         objects = list(objects)
         current = without_archives(objects, self.repo.settings.path)
+        self._written_clusters = list(list_clusters(Build(current)))
         self.providers = [obj for obj in current if obj.kind == "ResourceSetInputProvider"]
         for obj in objects:
             if obj.kind == "ArtifactGenerator":
@@ -202,14 +206,15 @@ class Delivery:
         if not build.unknown:  # what wasn't read may complete them
             build = replace(build, objects=without_invalid(build.objects, self.repo))
         if obj.kind == "ApplicationSet":
+            files = Counter(child.file for child in build.objects)
+            self.shared_files.update([obj.file, *(file for file, count in files.items() if count > 1)])
             return Node(obj, Build(), build.objects, missing)
         return Node(obj, build, deliveries(build.objects))
 
     def _render(self, obj: Obj) -> Build:
         if obj.kind == "ApplicationSet":
             clusters = (self._clusters or [OWN_CLUSTER]) if selects_clusters(obj) else []
-            applications, missing = applicationset.Generator(obj, self.repo, self.own, clusters).applications()
-            return Build(applications, unknown=[missing] if missing else [])
+            return self._generate(obj, clusters)
         if obj.kind == "Application":
             build = self.argocd.build(obj)
         elif obj.kind == "HelmRelease":
@@ -218,6 +223,10 @@ class Delivery:
             build = self._flux_for(obj).build(obj)
         build.objects = flux.expanded(build.objects, self.providers, self.repo)
         return install_helm_charts(build, self.helm)
+
+    def _generate(self, obj: Obj, clusters: list[Cluster]) -> Build:
+        applications, missing = applicationset.Generator(obj, self.repo, self.own, clusters).applications()
+        return Build(applications, unknown=[missing] if missing else [])
 
     def _flux_for(self, obj: Obj) -> Flux:
         """Return a Flux renderer that looks up sources and ConfigMaps from this object's point of view."""
@@ -268,12 +277,28 @@ class Delivery:
             self.nodes.pop(key, None)
             del self._rendered_with[key]
 
+    def _find_own_cluster(self, sets: list[Obj]) -> list[Cluster]:
+        """Return the cluster of an Argo CD that manages itself: one of the sets deploys that cluster's Secret to it."""
+        registered = {cluster.name for cluster in self._clusters}
+        unregistered = [cluster for cluster in self._written_clusters if cluster.name not in registered]
+        for candidate, obj in product(unregistered, sets):
+            generate = partial(self._generate, obj, [candidate])
+            for application in self.repo.build_within_budget(obj.file, obj.line, generate).objects:
+                deployed = list_clusters(self.node(application).build)
+                if own := [cluster for cluster in deployed if cluster.name == candidate.name]:
+                    return own
+        return []
+
     def _walk_once(self, roots: list[Obj]) -> list[Node]:
         queue = deque((root, "bootstrap") for root in roots)
         seen: dict[bytes, Node] = {}
         postponed: deque[tuple[Obj, str]] = deque()  # until all others have registered their clusters
+        has_looked_ahead = False
         while (queue or postponed) and len(seen) < MAX_NODES:
             is_last = not queue
+            if is_last and not has_looked_ahead:
+                self._clusters += self._find_own_cluster([obj for obj, _ in postponed])
+                has_looked_ahead = True
             obj, parent = (queue or postponed).popleft()
             key = self.key_of(obj)
             if key in seen:

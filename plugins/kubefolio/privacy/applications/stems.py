@@ -1,0 +1,32 @@
+"""Let pages say `plex` for `attic-plex`, if an ApplicationSet's template added `attic`.
+
+The full name keeps its alias, so the fixed word stays private, and URLs, the history and `public.yml` stay as they are.
+"""
+
+from collections import Counter
+from collections.abc import Callable
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.model.grouping.short_names import find_stems, index_affixes
+from kubefolio.privacy.aliases import ALIAS
+from kubefolio.privacy.applications.belongings import list_applications
+from kubefolio.privacy.names import Names, list_key_runs
+
+
+def find_public_stems(facts: FactSet, names: Names, show: Callable[[str], str]) -> dict[str, str]:
+    """Return the stems of published names, and of undecided ones if the stem alone would need no approval."""
+    if not (facts.stems or index_affixes(facts)):
+        return {}
+    every = list(list_applications([facts]))
+    listed = {each.name for each in every if not names.hides(each.namespace, each.name, *each.former_names)}
+    stems = {}
+    for name, stem in find_stems(every, facts).items():
+        is_refused = names.decisions.names.others == "alias" or any(
+            map(names.is_kept_private, (name, *list_key_runs(name)))
+        )
+        needs_no_approval = names.is_common_name(stem) and not is_refused
+        is_published = not ALIAS.search(show(name))
+        if name in listed and show(stem) == stem and (needs_no_approval or is_published):
+            stems[name] = stem
+    claims = Counter((*stems.values(), *listed))  # namesakes can only be told apart by their full names
+    return {name: stem for name, stem in stems.items() if claims[stem] == 1}

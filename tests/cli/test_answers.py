@@ -1,0 +1,105 @@
+"""`init` is answered in every combination, for seeded layouts of gateways. No page may contradict an answer."""
+
+import re
+from itertools import product
+from random import Random
+
+import pytest
+import yaml
+
+from kubefolio.cli.advice.exposure import ask_exposure
+from kubefolio.model.applications import applications
+from kubefolio.model.zones import state_exposure
+from tests.model.manifests import deployment, service, thing
+from tests.model.reach import API, HOME, TUNNEL, balancer, cluster, gateway, ingress
+from tests.model.reach.test_git import application, read
+from tests.privacy import public
+from tests.rendering.single_cluster import render
+from tests.scenarios import SITE
+from tests.sources.gitops.conftest import write
+
+NAMES = ("gitea", "immich", "jellyfin")
+ENTRANCES = (
+    "class/traefik",
+    "class/nginx",
+    "entrypoint/websecure",
+    "entrypoint/street",
+    "gateway/edge/external",
+    "gateway/edge/internal",
+)
+OF_CHART = "gateway/traefik/traefik-gateway"
+
+
+def expose(name, entrance, section="websecure"):
+    """Return an application's objects, with a route at an entrance."""
+    kind, *place = entrance.split("/")
+    host = f"{name}.example.org"
+    if kind == "class":
+        route = ingress(place[0], "", place=f"{name}/{name}", hosts={host: name})
+    elif kind == "entrypoint":
+        spec = {"entryPoints": place, "routes": [{"match": f"Host(`{host}`)", "services": [{"name": name}]}]}
+        route = thing("traefik.io/v1alpha1", "IngressRoute", f"{name}/{name}", spec)
+    else:
+        parent = {"namespace": place[0], "name": place[1], "sectionName": section if entrance == OF_CHART else "https"}
+        spec = {"parentRefs": [parent], "hostnames": [host], "rules": [{"backendRefs": [{"name": name}]}]}
+        route = thing(API, "HTTPRoute", f"{name}/{name}", spec)
+    return [deployment(f"{name}/{name}"), service(f"{name}/{name}"), route]
+
+
+def read_from_git(folder, objects_by_name):
+    files = {f"{name}/all.yaml": objects for name, objects in objects_by_name.items()}
+    files["argocd/all.yaml"] = list(map(application, objects_by_name))
+    return read(write(folder / "infra", {name: yaml.safe_dump_all(objects) for name, objects in files.items()}))
+
+
+def answer(facts, answers, capsys):
+    """Return the facts after these answers by entrance, and all that was said."""
+    said = []
+
+    def ask(*_):
+        said.append(capsys.readouterr().err)
+        return answers.get(re.findall(r"Does the internet reach .*?(\S+)\?", said[-1])[-1], "")
+
+    facts = state_exposure(facts, ask_exposure(facts, ask))
+    return facts, "".join([*said, capsys.readouterr().err])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(12))
+def test_no_page_contradicts_an_answer(seed, tmp_path, capsys):
+    dice = Random(seed)  # noqa: S311
+    is_git = seed % 2
+    layout = dict(zip(NAMES, dice.sample([*ENTRANCES, *[OF_CHART] * is_git], 3), strict=True))
+    objects = {name: expose(name, entrance, dice.choice(("websecure", "street"))) for name, entrance in layout.items()}
+    objects["edge"] = [
+        gateway(address=f"10.0.0.{at}", name=name) for at, name in enumerate(("external", "internal"), 1)
+    ]
+    objects["edge"] += dice.choice(([], [TUNNEL]))
+    objects["edge"] += dice.choice(([], [balancer("traefik/traefik", HOME, ports={"websecure": 443, "street": 8444})]))
+    every = [each for group in objects.values() for each in group]
+    unanswered = read_from_git(tmp_path, objects) if is_git else cluster(*every)
+    for number, words in enumerate(product(("yes", "no", ""), repeat=3)):
+        answers = dict(zip(layout.values(), words, strict=True))
+        facts, said = answer(unanswered, answers, capsys)
+        zones = {each.name: each.zone for each in applications(facts)}
+        pages = {file.path: file.content for file in render(public(facts), SITE)} if (number + seed) % 5 == 0 else {}
+        for name, entrance in layout.items():
+            assert f"through {entrance}?" in said
+            assert zones[name] == {"yes": "internet", "no": "network"}.get(answers[entrance], zones[name]), answers
+            if pages and not answers[entrance]:
+                assert "Stated by the owner" not in str(pages[f"applications/{name}/index.md"]), answers
+
+
+@pytest.mark.parametrize(("section", "conflicts"), [("street", False), ("websecure", True)])
+def test_only_answers_about_one_port_conflict(section, conflicts, tmp_path, capsys):
+    objects = {"gitea": expose("gitea", OF_CHART, section), "immich": expose("immich", "entrypoint/websecure")}
+    facts, said = answer(read_from_git(tmp_path, objects), {OF_CHART: "yes", "entrypoint/websecure": "no"}, capsys)
+    assert [each.zone for each in applications(facts)] == ["internet", "network"]
+    assert ("Two answers conflict" in said) == conflicts
+
+
+def test_a_guessed_route_without_a_gateway_is_not_known(tmp_path):
+    values = {"enabled": True, "hostnames": ["gitea.example.org"], "gatewayRef": {"name": "porch"}}
+    facts = read(write(tmp_path / "infra", {"gitea.yaml": yaml.safe_dump(application("gitea", gatewayApi=values))}))
+    ((way,),) = (each.ways for each in applications(facts))
+    assert (way.zone, way.is_rejected) == ("unknown", False)
