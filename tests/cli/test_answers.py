@@ -78,15 +78,15 @@ def test_no_page_contradicts_an_answer(seed, tmp_path, capsys):
     objects["edge"] += dice.choice(([], [balancer("traefik/traefik", HOME, ports={"websecure": 443, "street": 8444})]))
     every = [each for group in objects.values() for each in group]
     unanswered = read_from_git(tmp_path, objects) if is_git else cluster(*every)
-    for number, words in enumerate(product(("yes", "no", ""), repeat=3)):
+    for number, words in enumerate(product(("yes", "no", "", "*.example.org"), repeat=3)):
         answers = dict(zip(layout.values(), words, strict=True))
         facts, said = answer(unanswered, answers, capsys)
         zones = {each.name: each.zone for each in applications(facts)}
-        pages = {file.path: file.content for file in render(public(facts), SITE)} if (number + seed) % 5 == 0 else {}
+        pages = {file.path: file.content for file in render(public(facts), SITE)} if (number + seed) % 7 == 0 else {}
         for name, entrance in layout.items():
             assert f"through {entrance}?" in said
-            assert zones[name] == {"yes": "internet", "no": "network"}.get(answers[entrance], zones[name]), answers
-            if pages and not answers[entrance]:
+            assert zones[name] == {"": zones[name], "no": "network"}.get(answers[entrance], "internet"), answers
+            if pages and not answers[entrance] and "*.example.org" not in words:
                 assert "Stated by the owner" not in str(pages[f"applications/{name}/index.md"]), answers
 
 
@@ -96,6 +96,14 @@ def test_only_answers_about_one_port_conflict(section, conflicts, tmp_path, caps
     facts, said = answer(read_from_git(tmp_path, objects), {OF_CHART: "yes", "entrypoint/websecure": "no"}, capsys)
     assert [each.zone for each in applications(facts)] == ["internet", "network"]
     assert ("Two answers conflict" in said) == conflicts
+
+
+def test_the_hosts_that_an_answer_leaves_out_stay_private(tmp_path, capsys):
+    objects = {name: expose(name, OF_CHART if name == "gitea" else "entrypoint/websecure") for name in NAMES}
+    answers = {OF_CHART: "yes", "entrypoint/websecure": "immich.example.org"}
+    facts, said = answer(read_from_git(tmp_path, objects), answers, capsys)
+    assert [each.zone for each in applications(facts)] == ["internet", "internet", "network"]
+    assert "Your no is kept for jellyfin.example.org" in said
 
 
 def test_a_guessed_route_without_a_gateway_is_not_known(tmp_path):

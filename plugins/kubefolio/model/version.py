@@ -237,7 +237,7 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     upstream_names = {parse_image(image).name for image in software.images} if software else set()
     listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
     # An operator's database has no workload, though the CronJob that backs it up may be one.
-    of_pods = (image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images)
+    of_pods = [image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images]
     listed = listed or [image for image in of_pods if catalogue.is_image_of(image, software)]
     if listed:
         return _without_frontend(listed)
@@ -245,6 +245,7 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     own = [image for image in images if catalogue.may_run(image, software, draft.name)]
     name = plain(draft.name)
     named_after_it = [image for image in own if name in plain(parse_image(image).repository)]
+    named_after_it = named_after_it or [image for image in of_pods if parse_image(image).name == draft.name]
     if similar := named_after_it or [image for image in own if _is_in_name(image, name)]:
         programs = [image for image in similar if not is_companion(parse_image(image).name, draft.name)]
         return _without_frontend(programs or similar)

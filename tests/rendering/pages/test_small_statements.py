@@ -1,9 +1,11 @@
 """Two places that show one fact agree."""
 
+from dataclasses import replace
+
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.measures.base import format_amount
+from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.tone import State, node_state
 from kubefolio.rendering.components.usage import qualify
 from tests.model.manifests import thing
@@ -20,13 +22,13 @@ def test_a_node_under_pressure_is_not_plainly_ready():
 
 
 def test_no_amount_is_both_a_lower_and_an_upper_bound():
-    assert qualify(format_amount(0.00001, "cores"), is_partial=True).split() == ["≥", "0"]
+    assert qualify(format_value(0.00001, "cores"), is_partial=True).split() == ["≥", "0"]
 
 
 def test_a_limit_without_a_request_is_the_request():
     limited = workload()
     limited["spec"]["template"]["spec"]["containers"][0]["resources"] = {"limits": {"memory": "640Mi"}}
-    files = render(read_objects([limited]), SITE)
+    files = render(read_objects([limited]), replace(SITE, edition="private"))
     (page,) = (file.content for file in files if file.path.endswith("images/index.md"))
     assert sum("640" in cell for cell in read_texts(page, "td")) == 2
 

@@ -58,6 +58,14 @@ def test_the_owners_choice_stays_also_after_a_snapshot(choice, name, tmp_path):
     for source in (facts, public(facts)):
         assert [stem for _, stem in public(source, names=names).stems] == ["gitea"]
     assert public(facts, names=Choice(others="alias")).stems == ()
+    assert public(facts, software="alias").stems == ()
+    assert [stem for _, stem in public(facts, (name,)).stems] == ["gitea"]
+
+
+@pytest.mark.parametrize("template", ["zorbix-staging-{{app}}", "{{app}}-staging-eu", "{{app}}-backup", "{{app}}-db"])
+def test_a_stage_or_a_role_stays_in_the_name(template, tmp_path):
+    helper = {"apps/plex/app.yaml": deployment("plex/copy", "busybox:1.0")}
+    assert "plex" not in dict(public(read_set(tmp_path, build_set(template), **helper)).stems).values()
 
 
 def test_a_live_set_has_its_template_too():

@@ -155,14 +155,13 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
     stated = replace(facts.exposure or StatedExposure(), unknown=())
     answered: list[str] = []
     skipped: list[str] = []
-    denied: list[_Question] = []
+    answers: list[tuple[_Question, list[str]]] = []
     for question in _list_questions(facts):
-        if answered and _is_stated_open(state_exposure(facts, stated), question):
+        if answered and set(question.entries).issubset(stated.internet or ()):  # an earlier answer named it
             answered += question.entries
-        elif answer := _ask_one(facts, stated, question, ask):
-            if answer.internet == (stated.internet or ()):
-                denied.append(question)
-            stated = answer
+        elif (public := _ask_one(facts, stated, question, ask)) is not None:
+            stated = _add_public(stated, public)
+            answers.append((question, public))
             answered += question.entries
         elif _list_unsettled(facts) and {way.zone for way in question.ways} != {"network"}:
             skipped += question.entries
@@ -170,32 +169,51 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
         return None
     unknown = dict.fromkeys([*_list_still_unsorted(facts, answered), *skipped])
     stated = _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
-    for question in denied:
-        stated = _keep_no(facts, stated, question)
+    for question, public in answers:
+        closed = _keep_no(state_exposure(facts, stated), question, public)
+        stated = replace(stated, network=tuple(dict.fromkeys([*stated.network, *closed])))
     return stated
 
 
-def _keep_no(facts: FactSet, stated: StatedExposure, question: _Question) -> StatedExposure:
-    """Return the option with a no about a gateway. If a yes opens the same port, say so, and close single hosts."""
-    answered = state_exposure(facts, stated)
-    opened = [way for way in _list_ways(answered) if way.zone == "internet"]
-    conflicting = [way for way in opened if way.is_inferred and name_entry(way) in question.entries]
-    closed = []
-    if conflicting:
-        public_hosts = {host for way in opened if not way.is_inferred for host in way.hosts}
-        hosts = {host for way in conflicting for host in way.hosts} - public_hosts
-        closed = sorted(str(host) for host in hosts if is_entry(host) and "*" not in host)
-        _say(_describe_conflict(question, closed))
-    elif any(way.zone == "unknown" for way in question.ways):  # a private address needs no statement
-        closed = [entry for entry in question.entries if entry.lower() not in survey_of(answered).open_names]
-    return replace(stated, network=tuple(dict.fromkeys([*stated.network, *closed])))
+def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
+    """Return the entries that keep private what an answer left out. If another answer opens some of it, say so."""
+    if conflicting := _find_conflicts(answered, question, public):
+        _say(_describe_conflict(question, conflicting))
+        return list(filter(_is_closable, conflicting))
+    if public or all(way.zone != "unknown" for way in question.ways):  # a private address needs no statement
+        return []
+    return [entry for entry in question.entries if entry.lower() not in survey_of(answered).open_names]
 
 
-def _describe_conflict(question: _Question, closed: Sequence[str]) -> Iterator[str]:
-    yield f"Two answers conflict: you said no to {question.subject}, and yes to an entrance with the same port."
+def _find_conflicts(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
+    """Return the hosts that an answer left out, and that another one opens: by a pattern, or by the same port."""
+    if any(entry.partition("/")[0] in GATEWAY_KINDS for entry in public):
+        return []
+    asked = set(question.choices).union(*map(name_exactly, question.ways))
+    left_out = {host for host in asked if not any(matches_host(entry, host) for entry in public)}
+    opened: set[str] = set()
+    for way in _list_ways(answered):
+        if way.zone != "internet":
+            continue
+        if {name_entry(way), *name_exactly(way)}.intersection(question.entries):
+            opened.update(name_exactly(way) if way.is_stated else ())
+        elif not way.is_inferred:  # with split DNS, a public host has a private gateway too
+            left_out.difference_update(way.hosts)
+    return sorted(left_out & opened)
+
+
+def _is_closable(entry: str) -> bool:
+    """Return whether an entry is an exact host, which alone outranks a pattern or a gateway in `exposure.internet`."""
+    return is_entry(entry) and not {"*", "/"}.intersection(entry)
+
+
+def _describe_conflict(question: _Question, conflicting: Sequence[str]) -> Iterator[str]:
+    yield f"Two answers conflict: another one opens what you kept private of {question.subject}."
     yield _FORWARDED
-    if closed:
+    if closed := list(filter(_is_closable, conflicting)):
         yield f"Your no is kept for {shorten(closed, MAX_NAMED)}. If that's wrong, take it out of exposure.network."
+    if len(closed) < len(conflicting):
+        yield "A route without an exact host counts as public. If that's wrong, only list hosts in exposure.internet."
 
 
 def _list_still_unsorted(facts: FactSet, answered: Collection[str]) -> list[str]:
@@ -268,20 +286,14 @@ def _list_choices(ways: Mapping[Way, set[str]]) -> dict[str, set[str]]:
     return dict(sorted(behind.items()))
 
 
-def _is_stated_open(facts: FactSet, question: _Question) -> bool:
-    """Return whether an earlier answer has named all that a question is about, as `*.example.com` may."""
-    asked = (way for way in _list_ways(facts) if {name_entry(way), *name_exactly(way)}.intersection(question.entries))
-    return {(way.zone, way.is_inferred) for way in asked} == {("internet", False)}
-
-
 def _ask_one(
     facts: FactSet, stated: StatedExposure, question: _Question, ask: Callable[[str, str], str]
-) -> StatedExposure | None:
-    """Return the option with the answer to a question, or None if it's skipped."""
+) -> list[str] | None:
+    """Return the entries that the answer to a question calls public, or None if it's skipped."""
     _say(_write_question(question))
     while answer := ask("Internet", "").strip():
         try:
-            return _add_answer(facts, stated, answer, question)
+            return _read_answer(facts, stated, answer, question)
         except ValueError as error:
             click.echo(f"  {plain(str(error))}", err=True)
     return None
@@ -296,16 +308,20 @@ def _write_question(question: _Question) -> Iterator[str]:
         yield "Answer yes, no, or with the numbers of the public ones, as in 1 3-5."
 
 
-def _add_answer(facts: FactSet, before: StatedExposure, answer: str, question: _Question) -> StatedExposure:
-    """Return the owner's option with the entries of an answer, or raise ValueError."""
+def _read_answer(facts: FactSet, before: StatedExposure, answer: str, question: _Question) -> list[str]:
+    """Return the entries of an answer, or raise ValueError."""
     entries: list[str] = []
     for word in answer.replace(",", " ").split():
         entries += _choose(word.strip("\"'"), question)
-    stated = StatedExposure(tuple(dict.fromkeys([*(before.internet or ()), *entries])), before.network)
+    stated = _add_public(before, entries)
     for entry in survey_of(state_exposure(facts, stated)).statements.unmatched:
         if entry in entries:
             raise ValueError(f"No route or entrance matches {entry}")
-    return stated
+    return entries
+
+
+def _add_public(before: StatedExposure, entries: Iterable[str]) -> StatedExposure:
+    return StatedExposure(tuple(dict.fromkeys([*(before.internet or ()), *entries])), before.network)
 
 
 def _choose(word: str, question: _Question) -> Sequence[str]:

@@ -27,6 +27,7 @@ from kubefolio.facts.kinship import (
     ALIASED,
     is_accessory,
     is_collection,
+    is_companion,
     is_component,
     is_layout,
     is_similar_name,
@@ -88,10 +89,19 @@ def find_stems(every: Iterable[Application], facts: FactSet) -> dict[str, str]:
     for application in every:
         parent = application.declared.application.parent if application.declared else ""
         owner = application.gitops.owner if application.gitops else parent.partition("ApplicationSet/")[2]
-        fixed = set(affixes.get(owner, ())) - _BEFORE_PRODUCTION
+        fixed = {affix for affix in affixes.get(owner, ()) if not _tells_apart(affix, application)}
         if fixed and (candidates := _list_candidates(application, fixed)):
             stems[application.name] = min(sorted(candidates), key=len)
     return stems
+
+
+def _tells_apart(affix: str, application: Application) -> bool:
+    """Return whether fixed words say that it's not the real thing: `staging-plex`, or a `plex-backup` without Plex."""
+    if not _BEFORE_PRODUCTION.isdisjoint(list_runs(affix)):
+        return True
+    images = [parse_image(image).name for image in application.images]
+    runs_other_software = bool(images) and not any(is_similar_name(image, application.name) for image in images)
+    return runs_other_software and application.name.endswith(affix) and (is_component(affix) or is_companion(affix))
 
 
 def shorten_recorded(name: str, present: Sequence[Application]) -> str:

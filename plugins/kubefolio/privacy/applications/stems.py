@@ -21,12 +21,18 @@ def find_public_stems(facts: FactSet, names: Names, show: Callable[[str], str]) 
     listed = {each.name for each in every if not names.hides(each.namespace, each.name, *each.former_names)}
     stems = {}
     for name, stem in find_stems(every, facts).items():
-        is_refused = names.decisions.names.others == "alias" or any(
-            map(names.is_kept_private, (name, *list_key_runs(name)))
-        )
-        needs_no_approval = names.is_common_name(stem) and not is_refused
+        needs_no_approval = names.is_common_name(stem) and not _is_alias_chosen(name, names, show)
         is_published = not ALIAS.search(show(name))
         if name in listed and show(stem) == stem and (needs_no_approval or is_published):
             stems[name] = stem
     claims = Counter((*stems.values(), *listed))  # namesakes can only be told apart by their full names
     return {name: stem for name, stem in stems.items() if claims[stem] == 1}
+
+
+def _is_alias_chosen(name: str, names: Names, show: Callable[[str], str]) -> bool:
+    """Return whether the owner conceals a name: with its group, in `private_values`, or in `names.alias`."""
+    if "alias" in (names.decisions.names.others, names.decisions.software):
+        return True
+    if any(alias.startswith("value-") for alias in ALIAS.findall(show(name))):
+        return True
+    return any(map(names.is_kept_private, (name, *list_key_runs(name))))

@@ -34,6 +34,9 @@ class State:
         return str(fill('<span class="kf-state kf-state--{}">{}</span>', self.tone, encode(self.words)))
 
 
+CORDONED = State("Cordoned", "warn")
+
+
 def node_state(node: Node) -> State:
     """Return the state of a node like kubectl: it isn't ready if its kubelet stopped reporting."""
     if node.is_down:
@@ -43,4 +46,4 @@ def node_state(node: Node) -> State:
     for condition in node.conditions:
         if condition.type.endswith("Pressure") and condition.status == "True":  # the kubelet evicts pods
             return State(condition.type, "warn")
-    return State("Ready", "good") if node.schedulable else State("Cordoned", "warn")
+    return State("Ready", "good") if node.schedulable else CORDONED

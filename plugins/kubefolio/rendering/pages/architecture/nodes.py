@@ -20,7 +20,7 @@ from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.links import ARCHITECTURE
 from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.components.tone import State, node_state
+from kubefolio.rendering.components.tone import CORDONED, State, node_state
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map.machines import link_applications
 from kubefolio.rendering.pages.metrics.amounts import blur_requested, format_share
@@ -121,7 +121,7 @@ def list_pools(world: World) -> Iterator[Pool]:
 
 
 def _list_obstacles(node: Node, refusals: Iterable[Refusal]) -> Iterator[str]:
-    if not node.schedulable and node.ready is not True:  # otherwise its state says so
+    if not node.schedulable and node_state(node) != CORDONED:
         yield tr("Cordoned")
     for budgets in sorted(refusals):
         if len(budgets) == 1:

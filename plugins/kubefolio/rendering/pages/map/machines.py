@@ -14,7 +14,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, relative
-from kubefolio.rendering.components.tone import node_state
+from kubefolio.rendering.components.tone import CORDONED, node_state
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
 
@@ -98,7 +98,7 @@ def _describe_zone(nodes: Sequence[Node]) -> str:
 
 def _describe_node(node: Node) -> str:
     state = node_state(node)
-    trouble = state.words if state.tone == "bad" or (state.is_trouble and node.schedulable) else ""
+    trouble = state.words if state.is_trouble and state != CORDONED else ""
     role = tr("control plane") if node.is_control_plane and if_public(node.name) else ""  # else its label says so
     return join_known(trouble, role, describe_capacity([node], format_size))
 
