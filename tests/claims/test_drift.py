@@ -163,7 +163,7 @@ DRIFTS: dict[str, tuple[Drift, ...]] = {
     "applications": (
         some_applications(6, "Degraded"),
         some_applications(20, "Missing"),
-        applications(health=Untrusted("Progressing")),
+        applications(health=Untrusted("Degraded")),
     ),
     "kubernetes": (version("v1.33.9"), version("v1.36.0"), version("v1.36.0-rc.1"), version("v2.0.0+k3s1")),
     "talos": (

@@ -58,4 +58,4 @@ def test_query_from_a_snapshot_is_reported() -> None:
     queries = scenario("healthy").queries
     recorded = msgspec.structs.replace(queries.known[0], from_snapshot=True)
     facts = msgspec.structs.replace(scenario("healthy"), queries=msgspec.structs.replace(queries, value=(recorded,)))
-    assert list_problems(facts) == (f"prometheus: query {recorded.id} failed, so this is from the last snapshot",)
+    assert list_problems(facts) == (f"prometheus: query {recorded.id}: it failed, so this is from the last snapshot",)

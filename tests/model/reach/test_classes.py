@@ -1,9 +1,10 @@
-"""In Git, classes and entry points are names for controllers that can't be seen. No answer closes an open one."""
+"""In Git, classes and entry points are names for controllers that can't be seen."""
 
 import pytest
 import yaml
 
 from kubefolio.cli.advice.exposure import ask_exposure
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service, thing
@@ -55,9 +56,17 @@ CASES = {
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_an_answer_closes_only_another_controller(tmp_path, name):
+def test_a_no_is_kept_and_only_conflicts_with_a_yes_for_its_controller(tmp_path, name, capsys):
     expected, line, of_shop, of_blog, others, charts = CASES[name]
-    assert shop(answer(repository(tmp_path, of_shop, of_blog, *others, **charts), line)).zone == expected
+    facts = repository(tmp_path, of_shop, of_blog, *others, **charts)
+    only_yes = shop(state_exposure(facts, StatedExposure((line,))))
+    assert (only_yes.zone == "internet") == (expected == "internet")
+
+    def ask(*_):
+        return "no" if "reach shop" in capsys.readouterr().err else line
+
+    assert shop(state_exposure(facts, ask_exposure(facts, ask))).zone == "network"
+    assert ("Two answers conflict" in capsys.readouterr().err) == (expected == "internet")
 
 
 @pytest.mark.parametrize(("charts", "expected"), [({"traefik": EDGE}, "internet"), ({}, "unknown")])

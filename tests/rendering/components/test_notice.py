@@ -63,9 +63,9 @@ def test_fallback_notice_is_only_on_pages_with_its_data() -> None:
     assert texts(facts, needs=("nodes", "queries")) == []
 
 
-def test_each_failed_source_has_one_notice() -> None:
-    notices = texts(standing_in("pods", "queries", "documents"))
-    assert [notice.split()[0] for notice in notices] == ["GitOps", "Kubernetes", "Prometheus"]
+def test_sources_that_were_last_read_together_share_a_notice() -> None:
+    (notice,) = texts(standing_in("pods", "queries", "documents"))
+    assert notice.startswith("Unreachable: GitOps repository, Kubernetes API, Prometheus; showing")
 
 
 @pytest.mark.parametrize(

@@ -57,6 +57,7 @@ def test_the_owners_choice_stays_also_after_a_snapshot(choice, name, tmp_path):
     names = Choice(**{choice: (redactor(facts).names.alias_of(name),)})
     for source in (facts, public(facts)):
         assert [stem for _, stem in public(source, names=names).stems] == ["gitea"]
+        assert "plex" not in {each.namespace for each in applications(public(source, names=names))}
     assert public(facts, names=Choice(others="alias")).stems == ()
     assert public(facts, software="alias").stems == ()
     assert [stem for _, stem in public(facts, (name,)).stems] == ["gitea"]

@@ -180,9 +180,15 @@ def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) ->
     if conflicting := _find_conflicts(answered, question, public):
         _say(_describe_conflict(question, conflicting))
         return list(filter(_is_closable, conflicting))
-    if public or all(way.zone != "unknown" for way in question.ways):  # a private address needs no statement
+    unknown = [way for way in question.ways if way.zone == "unknown"]  # a private address needs no statement
+    if public or not unknown:
         return []
-    return [entry for entry in question.entries if entry.lower() not in survey_of(answered).open_names]
+    if survey_of(answered).open_names.isdisjoint(map(str.lower, question.entries)):
+        return question.entries
+    # The gateway's own entry would also close the hosts that a tunnel reaches through it.
+    hosts = {str(host) for way in unknown for host in way.hosts}
+    public_hosts = {host for way in _list_ways(answered) if way.zone == "internet" for host in way.hosts}
+    return sorted(filter(_is_closable, hosts - public_hosts))
 
 
 def _find_conflicts(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:

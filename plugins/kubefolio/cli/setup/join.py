@@ -31,8 +31,7 @@ _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-n
 """Plugins that make the menu → the file that they read."""
 _OTHER_MERMAID = (
     "Your site now serves Mermaid 11 itself. Zensical loads Mermaid 12 from a CDN, so diagrams may look different.\n"
-    "To keep them as they were, put that version's mermaid.min.js into docs/, and list it in extra_javascript.\n"
-    "Then approve the script: kubefolio review --all"
+    "To keep them as they were, put that version's mermaid.min.js into docs/, and list it in extra_javascript."
 )
 
 

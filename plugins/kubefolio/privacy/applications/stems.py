@@ -13,14 +13,18 @@ from kubefolio.privacy.applications.belongings import list_applications
 from kubefolio.privacy.names import Names, list_key_runs
 
 
+def list_stems(facts: FactSet) -> dict[str, str]:
+    """Return the stem of each generated application's name."""
+    return find_stems(list_applications([facts]) if index_affixes(facts) else (), facts)
+
+
 def find_public_stems(facts: FactSet, names: Names, show: Callable[[str], str]) -> dict[str, str]:
     """Return the stems of published names, and of undecided ones if the stem alone would need no approval."""
-    if not (facts.stems or index_affixes(facts)):
-        return {}
-    every = list(list_applications([facts]))
+    candidates = list_stems(facts)
+    every = list_applications([facts]) if candidates else ()
     listed = {each.name for each in every if not names.hides(each.namespace, each.name, *each.former_names)}
     stems = {}
-    for name, stem in find_stems(every, facts).items():
+    for name, stem in candidates.items():
         needs_no_approval = names.is_common_name(stem) and not _is_alias_chosen(name, names, show)
         is_published = not ALIAS.search(show(name))
         if name in listed and show(stem) == stem and (needs_no_approval or is_published):

@@ -171,13 +171,13 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
         )
         return Note(sentence("Argo CD has an order of its own."), text)
     text = counted(
-        "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} is. "
-        "Progressive syncs can enforce an order.",
-        "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} are. "
-        "Progressive syncs can enforce an order.",
+        "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} is.",
+        "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} are.",
         len(generators),
         whole=len(applications),
     )
+    if world.site.is_private:
+        text += " " + sentence("Progressive syncs can enforce an order.")
     return Note(sentence("Argo CD doesn't enforce this order."), text)
 
 
