@@ -3,6 +3,7 @@
 import json
 import signal
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from click.testing import CliRunner
 from kubefolio.cli import main
 from kubefolio.engines.zensical.output import list_broken_links
 from kubefolio.pipeline.rules import fold_alike, judge_pages
+from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.real.servers.faults import delay, reply
 from tests.real.servers.faulty import faulty_http, prometheus_answer
@@ -51,6 +53,19 @@ def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, 
     assert child.returncode == code
     assert "Traceback" not in rest
     assert sorted(path.name for path in site.iterdir()) == ["docs", "mkdocs.yml"]
+
+
+@pytest.mark.slow
+def test_a_signal_ends_zensical_without_an_error(tmp_path):
+    site = SmallSite(tmp_path, "zensical")
+    site.configure(only=["applications"])
+    site.write("docs/slow.md", "---\nrender_macros: true\n---\n# Slow\n\n{{ stop() }}\n")
+    stop = "lambda: (os.kill(os.getpid(), 15), time.sleep(60))"
+    site.write("main.py", f"import os, time\ndef define_env(env):\n    env.macro({stop}, 'stop')\n")
+    command = [sys.executable, "-m", "kubefolio", "build"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
+    assert (done.returncode, done.stderr.split()[-1]) == (143, "Stopped.")
+    assert not (tmp_path / "site").exists()
 
 
 def test_queries_that_fail_alike_give_one_line(tmp_path, monkeypatch):

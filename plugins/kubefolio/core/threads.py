@@ -83,8 +83,13 @@ def gather(step: str, tasks: Iterable[Future[_Result]]) -> list[_Result]:
     """Return the results of tasks in their order. Meanwhile, report how many have ended."""
     futures = list(tasks)
     pending = set(futures)
+    started = time.monotonic()
     while pending:
-        report_progress(Wait(f"{step}, {len(futures) - len(pending)} of {len(futures)}" if futures[1:] else step))
+        if futures[1:]:
+            progress = f"{len(futures) - len(pending)} of {len(futures)}"
+        else:
+            progress = f"{time.monotonic() - started:.0f} s"
+        report_progress(Wait(f"{step}, {progress}"))
         ended, pending = wait(pending, _WAKE_S, FIRST_EXCEPTION)
         for future in ended:
             future.result()  # an error doesn't wait for the other tasks
@@ -92,6 +97,6 @@ def gather(step: str, tasks: Iterable[Future[_Result]]) -> list[_Result]:
 
 
 def wait_for(step: str, task: Callable[[], _Result]) -> _Result:
-    """Return the result of one task. Meanwhile, report that it goes on."""
+    """Return the result of one task. Meanwhile, report how long it has taken."""
     with Pool(1) as pool:
         return gather(step, [pool.submit(task)])[0]

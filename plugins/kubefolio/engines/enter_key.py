@@ -46,6 +46,11 @@ class EnterKey:
         server.watch(str(mark))
         threading.Thread(target=self._wait, args=(sys.stdin.fileno(), mark), daemon=True).start()
 
+    def close(self) -> None:
+        """Remove the watched file now, for a process that ends without Python's own clean-up."""
+        if self._folder:
+            self._folder.cleanup()
+
     def _wait(self, terminal: int, mark: Path) -> None:
         try:
             while b"\n" in os.read(terminal, 1024):

@@ -93,6 +93,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                         shown.content.kept.expire()
                     shown = _write_again(file, project, shown, on_log)
             raise PublishError("Zensical has stopped")
+        key.close()
         command.silence()
         command.end_threads_at_exit(project, 0)
 

@@ -27,7 +27,7 @@ def new_project(config_file: Path) -> Iterator[Path]:
     own = config_file.parent.resolve()
     top = next((folder for folder in (own, *own.parents) if (folder / ".git").exists()), None)
     needs_history = any(name in GIT_PLUGINS for name in list_plugins(read_config(config_file)))
-    with TemporaryDirectory(prefix="kubefolio-") as name:
+    with TemporaryDirectory(prefix="kubefolio-", ignore_cleanup_errors=True) as name:  # Zensical may still write
         project = Path(name).resolve()
         if top and needs_history:
             (project / ".git").write_text(f"gitdir: {_find_git_folder(top)}\n", "utf-8")

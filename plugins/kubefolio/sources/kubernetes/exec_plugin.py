@@ -17,11 +17,15 @@ from typing import Annotated, Any
 
 import msgspec
 
+from kubefolio.core.threads import wait_for
+
 FAILED = 1
 TOO_LATE = 124
 _LONGEST_REUSE = timedelta(minutes=10)
 """Long enough for one command. A preview runs for hours, and has to get over a revoked token."""
 _EXPIRY_MARGIN = timedelta(seconds=30)
+_STEP = "waiting for your kubeconfig's login command"
+_SILENT_S = 2
 
 
 class _Status(msgspec.Struct, rename="camel"):
@@ -97,7 +101,7 @@ def _run(seconds: float, mode: str, command: list[str], variables: dict[str, str
         start_new_session=not has_terminal,
     ) as plugin:
         try:
-            output, _ = plugin.communicate(timeout=seconds)
+            output = _wait(plugin, seconds)
         except BaseException:
             with contextlib.suppress(OSError):
                 if sys.platform == "win32" or has_terminal:
@@ -106,6 +110,18 @@ def _run(seconds: float, mode: str, command: list[str], variables: dict[str, str
                     os.killpg(plugin.pid, signal.SIGKILL)
             raise
     return plugin.returncode, output
+
+
+def _wait(plugin: subprocess.Popen[bytes], seconds: float) -> bytes:
+    """Return a plugin's output. In a terminal, one line names a long wait, since a spinner would erase its prompts."""
+    if not os.isatty(2):
+        return wait_for(_STEP, lambda: plugin.communicate(timeout=seconds)[0])
+    if seconds > _SILENT_S:
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            return plugin.communicate(timeout=_SILENT_S)[0]
+        os.write(2, f"\n  Still {_STEP}, for up to {seconds:g} s\n".encode())
+        seconds -= _SILENT_S
+    return plugin.communicate(timeout=seconds)[0]
 
 
 def main(seconds: float, mode: str, command: list[str]) -> int:

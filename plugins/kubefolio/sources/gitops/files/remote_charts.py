@@ -242,7 +242,7 @@ class RemoteCharts:
         except (HelmError, OSError) as error:
             seems_silent = archive.server not in self._answering and _GAVE_UP.search(str(error))
             if not (seems_silent or isinstance(error, HelmTimeoutError)):
-                return f"{problem}: {error}"
+                return f"{problem}: {_explain_failed_pull(archive, str(error))}"
             self._note_timeout(archive)
             return silent if archive.server in self._silent else too_slow
         self._answering.add(archive.server)
@@ -332,6 +332,13 @@ def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], w
     """Run Helm for each item in parallel, report the progress, and return the warnings."""
     with Pool(workers, stop_helm) as pool:
         return set(gather(step, [pool.submit(run, item) for item in items]))
+
+
+def _explain_failed_pull(archive: Archive, error: str) -> str:
+    if "dial tcp" not in error:
+        return error
+    # Offline, Helm first doubts that the URL is a chart repository. Go's reason comes last.
+    return f"{archive.server} can't be reached: {error.rpartition(': ')[2]}. Check the connection"
 
 
 def _list_pull_arguments(archive: Archive) -> list[str]:
