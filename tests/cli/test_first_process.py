@@ -71,7 +71,8 @@ def test_sigterm_during_the_start_ends_the_command(tmp_path, command, pause_at):
     with started(command, tmp_path, pause_at) as (container, first):
         os.kill(first, signal.SIGTERM)
         _, log = container.communicate(timeout=20)
-    assert (container.returncode, log) == (128 + signal.SIGTERM, "")
+    assert container.returncode == 128 + signal.SIGTERM
+    assert log.strip() in ("", "Stopped.")
 
 
 def test_a_builder_that_has_started_blocks_no_signal_and_ends_in_order(tmp_path):

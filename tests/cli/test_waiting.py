@@ -58,7 +58,8 @@ def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, 
 @pytest.mark.slow
 def test_a_signal_ends_zensical_without_an_error(tmp_path):
     site = SmallSite(tmp_path, "zensical")
-    site.configure(only=["applications"])
+    site.configure()
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
     site.write("docs/slow.md", "---\nrender_macros: true\n---\n# Slow\n\n{{ stop() }}\n")
     stop = "lambda: (os.kill(os.getpid(), 15), time.sleep(60))"
     site.write("main.py", f"import os, time\ndef define_env(env):\n    env.macro({stop}, 'stop')\n")
