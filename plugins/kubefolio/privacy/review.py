@@ -46,6 +46,8 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         answers = dict[str, str]()
         new = set[str]()
         for name in dict.fromkeys(every):
+            if kind in ("names", "software") and name in names.aliased_stems:
+                continue
             if names.is_kept_private(name):
                 answers[name] = "hide" if names.is_hidden(name) else "alias"
             elif names.is_listed(name) or name in names.named_by_workloads:

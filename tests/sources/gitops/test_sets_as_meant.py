@@ -7,6 +7,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import Choice
+from kubefolio.privacy.review import list_groups
 from kubefolio.rendering.components.unread import render_unread
 from tests.model.manifests import deployment, thing
 from tests.model.reach.test_git import read
@@ -67,6 +68,14 @@ def test_the_owners_choice_stays_also_after_a_snapshot(choice, name, tmp_path):
 def test_a_stage_or_a_role_stays_in_the_name(template, tmp_path):
     helper = {"apps/plex/app.yaml": deployment("plex/copy", "busybox:1.0")}
     assert "plex" not in dict(public(read_set(tmp_path, build_set(template), **helper)).stems).values()
+
+
+def test_a_review_only_has_the_alias_that_the_owner_chose(tmp_path):
+    facts = read_set(tmp_path, build_set("zorbix-{{app}}"))
+    groups = list_groups(redactor(facts, names=Choice(alias=("zorbix-plex",))).names)
+    answers = {name: answer for group in groups for name, answer in group.answers.items()}
+    assert answers["zorbix-plex"] == "alias"
+    assert "plex" not in answers
 
 
 def test_a_live_set_has_its_template_too():
