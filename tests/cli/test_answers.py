@@ -106,6 +106,15 @@ def test_the_hosts_that_an_answer_leaves_out_stay_private(tmp_path, capsys):
     assert "Your no is kept for jellyfin.example.org" in said
 
 
+def test_a_host_that_was_typed_stays_public_and_init_says_so(tmp_path, capsys):
+    objects = {"gitea": expose("gitea", "class/nginx"), "immich": expose("immich", "class/traefik")}
+    answers = {"class/nginx": "gitea.example.org immich.example.org", "class/traefik": "no"}
+    facts, said = answer(read_from_git(tmp_path, objects), answers, capsys)
+    assert [each.zone for each in applications(facts)] == ["internet", "internet"]
+    assert "Your yes is kept for immich.example.org" in said
+    assert "Your no" not in said
+
+
 def test_a_guessed_route_without_a_gateway_is_not_known(tmp_path):
     values = {"enabled": True, "hostnames": ["gitea.example.org"], "gatewayRef": {"name": "porch"}}
     facts = read(write(tmp_path / "infra", {"gitea.yaml": yaml.safe_dump(application("gitea", gatewayApi=values))}))

@@ -59,8 +59,8 @@ CASES = {
 def test_a_no_is_kept_and_only_conflicts_with_a_yes_for_its_controller(tmp_path, name, capsys):
     expected, line, of_shop, of_blog, others, charts = CASES[name]
     facts = repository(tmp_path, of_shop, of_blog, *others, **charts)
-    only_yes = shop(state_exposure(facts, StatedExposure((line,))))
-    assert (only_yes.zone == "internet") == (expected == "internet")
+    only_yes = state_exposure(facts, StatedExposure((line,), ("*",)))
+    assert shop(only_yes).zone == expected
 
     def ask(*_):
         return "no" if "reach shop" in capsys.readouterr().err else line

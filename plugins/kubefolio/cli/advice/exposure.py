@@ -178,8 +178,10 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
 def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
     """Return the entries that keep private what an answer left out. If another answer opens some of it, say so."""
     if conflicting := _find_conflicts(answered, question, public):
-        _say(_describe_conflict(question, conflicting))
-        return list(filter(_is_closable, conflicting))
+        is_listed = survey_of(answered).statements.opens
+        closed = [host for host in conflicting if _is_closable(host) and not is_listed(host.lower())]
+        _say(_describe_conflict(question, conflicting, closed))
+        return closed
     unknown = [way for way in question.ways if way.zone == "unknown"]  # a private address needs no statement
     if public or not unknown:
         return []
@@ -213,13 +215,13 @@ def _is_closable(entry: str) -> bool:
     return is_entry(entry) and not {"*", "/"}.intersection(entry)
 
 
-def _describe_conflict(question: _Question, conflicting: Sequence[str]) -> Iterator[str]:
+def _describe_conflict(question: _Question, conflicting: Sequence[str], closed: Sequence[str]) -> Iterator[str]:
     yield f"Two answers conflict: another one opens what you kept private of {question.subject}."
     yield _FORWARDED
-    if closed := list(filter(_is_closable, conflicting)):
+    if closed:
         yield f"Your no is kept for {shorten(closed, MAX_NAMED)}. If that's wrong, take it out of exposure.network."
-    if len(closed) < len(conflicting):
-        yield "A route without an exact host counts as public. If that's wrong, only list hosts in exposure.internet."
+    if opened := [entry for entry in conflicting if entry not in closed]:
+        yield f"Your yes is kept for {shorten(opened, MAX_NAMED)}. If that's wrong, correct exposure.internet."
 
 
 def _list_still_unsorted(facts: FactSet, answered: Collection[str]) -> list[str]:
