@@ -19,6 +19,18 @@ def _stamp(days_ago):
     return None if days_ago is None else f"{find_night(days_ago):%FT%TZ}"
 
 
+def _upload(backup, namespace, phase):
+    return thing(
+        _VELERO,
+        "PodVolumeBackup",
+        f"velero/{backup}-{namespace}",
+        {"pod": {"namespace": namespace}},
+        status={"phase": phase},
+        annotations={"velero.io/pvc-name": "orders-1"},
+        ownerReferences=[{"kind": "Backup", "name": backup}],
+    )
+
+
 class Life:
     """Nightly runs, the last one first: good, failed, skipped, or failed in part, for `others` or for `this` volume."""
 
@@ -62,18 +74,13 @@ class Life:
             name = f"{night:08x}"
             phase = {"good": "Completed", "skipped": "Completed", "failed": "Failed"}.get(run, "PartiallyFailed")
             status = {"phase": phase, "completionTimestamp": _stamp(night), "expiration": _stamp(night - KEPT_DAYS)}
+            status["errors"] = int(phase == "PartiallyFailed")
             labels = {"velero.io/schedule-name": "nightly"}
             yield thing(_VELERO, "Backup", f"velero/{name}", spec, status=status, labels=labels)
             if run != "skipped":  # as when its pod doesn't run
-                yield thing(
-                    _VELERO,
-                    "PodVolumeBackup",
-                    f"velero/{name}-x",
-                    {"pod": {"namespace": "shop"}},
-                    status={"phase": "Failed" if run == "this" else "Completed"},
-                    annotations={"velero.io/pvc-name": "orders-1"},
-                    ownerReferences=[{"kind": "Backup", "name": name}],
-                )
+                yield _upload(name, "shop", "Failed" if run == "this" else "Completed")
+            if run == "others":
+                yield _upload(name, "scans", "Failed")
 
     def _list_longhorn(self, handle):
         target = {"backupTargetURL": "s3://attic@eu/", "credentialSecret": "attic-login"}

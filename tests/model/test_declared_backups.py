@@ -57,6 +57,11 @@ def files(**template):
     return schedule(defaultVolumesToFsBackup=True, snapshotVolumes=False, **template)
 
 
+def local_path(**annotations):
+    storage_class = thing("storage.k8s.io/v1", "StorageClass", "/fast", annotations=annotations)
+    return [storage_class | {"provisioner": "rancher.io/local-path"}]
+
+
 def default_class(provisioner, **parameters):
     annotations = {"storageclass.kubernetes.io/is-default-class": "true"}
     storage_class = thing("storage.k8s.io/v1", "StorageClass", "/fast", annotations=annotations)
@@ -135,6 +140,9 @@ CASES = {
     ),
     "local-path": (shop("local-path") + schedule(), 0),
     "default class without snapshots": (shop(None) + default_class("rancher.io/local-path") + schedule(), 0),
+    "local-path makes a hostPath": (shop("fast") + local_path() + files(), 0),
+    "its class asks for a local volume": (shop("fast") + local_path(defaultVolumeType="local") + files(), 1),
+    "its claim does": (shop("fast", annotations={"volumeType": "local"}) + local_path() + files(), 1),
     "same disks": (shop("ceph-block") + schedule(), 0),
     "data mover": (shop("ceph-block") + schedule(snapshotMoveData=True), 1),
     "provider": (shop("gp3") + velero(volumeSnapshotLocation=AWS) + schedule(), 1),

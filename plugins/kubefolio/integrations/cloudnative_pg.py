@@ -152,7 +152,6 @@ INTEGRATION = Integration(
             **backups.CLUSTER_FIELDS,
             last_backup_at=moment("status.lastSuccessfulBackup"),
             instances=default("spec.instances", 1),
-            recoverable_since=moment("status.firstRecoverabilityPoint"),
         ),
         Kind(
             "database_backups",

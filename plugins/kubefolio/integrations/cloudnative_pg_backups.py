@@ -168,6 +168,11 @@ def _read_archiving(
     )
 
 
+def _read_first_point(of_archive: str | None, of_any_method: str | None) -> datetime | None:
+    """Prefer Barman's own point: an older snapshot isn't in the bucket, and neither is the WAL that followed it."""
+    return parse_moment(of_archive or of_any_method)
+
+
 def _read_retention(policy: str | None) -> Retention:
     return (("within", Text(policy)),) if policy else ()
 
@@ -182,6 +187,11 @@ CLUSTER_FIELDS = {
     "server": convert(_read_server, "spec.plugins"),
     "last_archive_at": moment("status.lastSuccessfulBackupByMethod.barmanObjectStore"),
     "last_snapshot_at": moment("status.lastSuccessfulBackupByMethod.volumeSnapshot"),
+    "recoverable_since": convert(
+        _read_first_point,
+        "status.firstRecoverabilityPointByMethod.barmanObjectStore",
+        "status.firstRecoverabilityPoint",
+    ),
     "wal_archiving": convert(
         _read_archiving,
         BARMAN,
@@ -220,6 +230,8 @@ class _Attempt(NamedTuple):
     destination: Destination | None
     """None if it failed."""
     store: Store | None = None
+    is_in_former_folder: bool = False
+    """Whether `serverName` has changed since, so that today's WAL can't be replayed on it."""
 
 
 class _History:
@@ -269,13 +281,17 @@ class _History:
             "plugin": store.destination if store else "unknown",
             "volumeSnapshot": "snapshot",
         }
+        window = self._find_window(database)
+        has_new_folder = bool(store and store.windows) and not (window and window.completed_at)
         for run in runs:
             time = run.completed_at or run.created_at
             if time and run.phase == "completed":
                 # The plugin's Backup doesn't name its folder, and a restored database usually gets another one.
                 is_own = not database.created_at or time >= database.created_at
-                place = folder if run.method == "plugin" and is_own else run.store
-                yield _Attempt(time, Reference.to("Backup", run), by_method.get(run.method, built_in), place)
+                is_elsewhere = run.method == "plugin" and has_new_folder
+                place = folder if run.method == "plugin" and is_own and not is_elsewhere else run.store
+                destination = by_method.get(run.method, built_in)
+                yield _Attempt(time, Reference.to("Backup", run), destination, place, is_elsewhere)
             elif time and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
                 yield _Attempt(time, Reference.to("Backup", run), None)
 
@@ -365,7 +381,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                     continue
                 destination = locate_snapshot(drivers.get(claim.volume, ""))
             if destination:
-                is_with_archive = destination == history.locate_archive(database)
+                is_with_archive = destination == history.locate_archive(database) and not attempt.is_in_former_folder
                 replays_until = _find_archive_end(facts, database, attempt.at) if is_with_archive else None
                 archiving = database.wal_archiving if is_with_archive and database.ready else None
                 is_archiving = archiving and archiving.works and archiving.timeout_s

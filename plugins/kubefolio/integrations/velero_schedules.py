@@ -33,6 +33,8 @@ _MOUNTED = Trait("velero-mounted")
 _OPTED_IN = Trait("velero-opted-in")
 _OPTED_OUT = Trait("velero-opted-out")
 _NO_FILES = Trait("velero-no-files")
+_HOST_PATH_BY_DEFAULT = Trait("velero-host-path-by-default")
+_ASKS_FOR_LOCAL = Trait("velero-asks-for-local")
 _NO_SNAPSHOTS = Trait("velero-no-snapshots")
 _NO_PROVIDER = Trait("velero-no-provider")
 _SAME_DISKS = Trait("velero-same-disks")
@@ -66,9 +68,12 @@ def _list_file_methods(schedule: Manifest) -> Iterator[CopyMethod]:
         return
     obstacles = (_NO_AGENT, _NO_FILES, _EXCLUDED)
     copies_all = _copies_all_files(schedule)
-    yield CopyMethod(() if copies_all else (_OPTED_IN,), obstacles, finds_by=("pod",))
+    choices = [() if copies_all else (_OPTED_IN,)]
     if copies_all is None:
-        yield CopyMethod((_FILES_BY_DEFAULT,), obstacles, finds_by=("pod",))
+        choices.append((_FILES_BY_DEFAULT,))
+    for needs in choices:
+        yield CopyMethod(needs, (*obstacles, _HOST_PATH_BY_DEFAULT), finds_by=("pod",))
+        yield CopyMethod((*needs, _ASKS_FOR_LOCAL), obstacles, finds_by=("pod",))
 
 
 def _copies_all_files(schedule: Manifest) -> object:
@@ -133,12 +138,16 @@ def list_traits(manifest: Manifest) -> Iterator[Trait]:
             traits = {_LOCATION: True}
         case "storage.k8s.io", "StorageClass":
             traits = _describe_storage(manifest.text("provisioner"))
+            # Velero skips the files of a hostPath volume, which this provisioner makes unless it's told otherwise.
+            if manifest.text("provisioner") == "rancher.io/local-path":
+                traits[_HOST_PATH_BY_DEFAULT] = manifest.annotations.get("defaultVolumeType") != "local"
         case "", "PersistentVolume":
             is_plain = any(map(manifest.get, ("hostPath", "local", "nfs")))
             traits = {_NO_SNAPSHOTS: is_plain, _NO_FILES: manifest.get("hostPath")}
         case "", "PersistentVolumeClaim":
             traits = _describe_storage(manifest.text("storageClassName"))
             traits[_EXCLUDED] = manifest.labels.get(EXCLUDE_LABEL) == "true"
+            traits[_ASKS_FOR_LOCAL] = manifest.annotations.get("volumeType") == "local"
         case "", "Namespace":
             traits = {_EXCLUDED: manifest.labels.get(EXCLUDE_LABEL) == "true"}
         case "", "Pod":

@@ -12,7 +12,7 @@ from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.common import Kind, moment, parse_moment
+from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, convert
 from kubefolio.integrations.shared.destinations import mask_credentials
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
@@ -108,8 +108,12 @@ def _read_store(*settings: str | None) -> Store | None:
     return Store(mask_credentials(address), secret=mask_credentials(secret)) if address or secret else None
 
 
-def _read_failure(result: str | None, started: str | None, synced: str | None) -> datetime | None:
-    return parse_moment(started or synced) if result == "Failed" else None
+def _read_failure(
+    result: str | None, started: str | None, synced: str | None, conditions: list[ConditionWire] | None
+) -> datetime | None:
+    # If a run can't start its mover, as without its Secret, the result is still that of the run before.
+    is_stuck = started and find_condition(conditions, "Synchronizing").reason == "Error"
+    return parse_moment(started or synced) if result == "Failed" or is_stuck else None
 
 
 INTEGRATION = Integration(
@@ -134,7 +138,11 @@ INTEGRATION = Integration(
             snapshot=convert(_read_snapshot, "status.latestMoverStatus.result", "status.latestMoverStatus.logs"),
             store=convert(_read_store, *_SECRETS, *_ADDRESSES, types=[str] * len(_SECRETS + _ADDRESSES)),
             failed_at=convert(
-                _read_failure, "status.latestMoverStatus.result", "status.lastSyncStartTime", "status.lastSyncTime"
+                _read_failure,
+                "status.latestMoverStatus.result",
+                "status.lastSyncStartTime",
+                "status.lastSyncTime",
+                "status.conditions",
             ),
         ),
     ),

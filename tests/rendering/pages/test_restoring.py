@@ -155,3 +155,57 @@ def test_an_application_set_is_named_beside_an_application_that_was_applied_by_h
     first = read_texts(pages["dependencies"], ".kf-rebuild li")[0]
     assert "Application lone (https://git.example.org/lone, main, app)" in first
     assert "ApplicationSet apps (https://git.example.org/shop, main)" in first
+    assert "To install first, unless the cluster comes with it: Argo CD" in first
+
+
+def find_kind(objects, kind):
+    return next(each for each in objects if each["kind"] == kind)
+
+
+def test_an_error_that_no_other_volume_explains_may_be_a_failed_dump():
+    objects = Life("Velero", ["others"] * 3 + ["good"]).list_objects()
+    assert not find_answer(objects).is_in_trouble
+    pages = render_pages(read_objects(each for each in objects if not each["metadata"]["name"].endswith("-scans")))
+    shop = read_text(pages["applications/shop"])
+    assert read_texts(pages["applications"], ".kf-app__remark") == ["The last backup is not complete"]
+    assert "Volumes are backed up Velero Works partly" in read_text(pages["checks"])
+    assert f"Last backup {find_night(0):%-d %b}" in shop
+    assert re.search("00000000 .* The last run of Velero had errors", shop)
+
+
+@pytest.mark.parametrize("run", ["others", "this"])
+def test_the_map_only_names_a_failure_beside_a_volume_that_it_concerns(run):
+    pages = render_pages(read_objects(Life("Velero", [run, "good"]).list_objects()))
+    assert ("partly failed" in read_text(pages["architecture"])) == (run == "this")
+
+
+def test_a_volsync_run_that_cannot_start_its_mover_has_failed():
+    objects = Life("VolSync", ["skipped", "good"]).list_objects()
+    status = find_kind(objects, "ReplicationSource")["status"]
+    status["conditions"] = [{"type": "Synchronizing", "status": "False", "reason": "Error"}]
+    assert not find_answer(objects).failure  # only its cleanup has
+    status["lastSyncStartTime"] = f"{find_night(0):%FT%TZ}"
+    assert find_answer(objects).failure.ended_at == find_night(0)
+
+
+def test_an_old_snapshot_does_not_widen_the_buckets_window():
+    objects = Life("CloudNativePG", ["good"]).list_objects()
+    objects = [each for each in objects if each["kind"] not in ("Backup", "ObjectStore")]
+    last, first, snapshot = (f"{find_night(night):%FT%TZ}" for night in (0, 30, 90))
+    find_kind(objects, "Cluster").update(
+        spec={"backup": {"barmanObjectStore": {"destinationPath": "s3://attic"}}},
+        status={
+            "lastSuccessfulBackup": last,
+            "firstRecoverabilityPoint": snapshot,
+            "firstRecoverabilityPointByMethod": {"barmanObjectStore": first, "volumeSnapshot": snapshot},
+        },
+    )
+    assert [copy.recoverable_since for copy in find_answer(objects).copies] == [find_night(30)]
+
+
+def test_a_backup_is_not_in_the_folder_of_a_later_server_name():
+    objects = Life("CloudNativePG", ["good"]).list_objects()
+    assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
+    find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"]["serverName"] = "orders-v2"
+    (copy,) = find_answer(objects).copies
+    assert (copy.last, copy.store, copy.replays_until) == (find_night(0), None, None)

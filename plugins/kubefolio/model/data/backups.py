@@ -48,7 +48,7 @@ class BackupAnswer:
     doubt: Missing | None = None
     """Why one of those may be of no use, or may not be the newest."""
     failure: BackupRun | None = None
-    """The last run that should have made a newer copy, if it failed."""
+    """The last run that should have made a newer copy, if it failed, or made the newest with unexplained errors."""
     overdue: BackupCopy | None = None
     """A copy that its schedule should have replaced several times by now."""
 
@@ -56,6 +56,12 @@ class BackupAnswer:
     def unreachable(self) -> BackupCopy | None:
         """Return a copy that its tool can't reach now."""
         return next((copy for copy in self.copies if copy.is_unreachable), None)
+
+    @property
+    def has_copy_of_failure(self) -> bool:
+        """Return whether the run that failed has saved the volume all the same."""
+        run = self.failure
+        return any(run and (copy.by, copy.last) == (run.by, run.ended_at) for copy in self.copies)
 
     @property
     def is_in_trouble(self) -> bool:
@@ -139,7 +145,7 @@ class Backups:
         return self._answers[key]
 
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
-        """Return the last run of a schedule for a PVC's namespace, if that failed and lacks the volume."""
+        """Return the last run of a schedule for a PVC's namespace, if its failure may concern the volume."""
         last_runs: dict[str, BackupRun] = {}
         schedules = {copy.by for copy in copies if copy.crons != ()}  # an alias doesn't match a schedule's pattern
         for run in self._runs:
@@ -148,7 +154,13 @@ class Backups:
         for position, run in enumerate(last_runs.values()):
             own = [copy for copy in copies if copy.by == run.by]
             of_tool = [copy for copy in copies if copy.tool == run.tool]
-            if run.is_complete or any(copy.last >= run.ended_at for copy in own or of_tool):
+            if run.is_complete:
+                continue
+            # A hook that should have dumped a database fails, and the volume is still uploaded.
+            has_other_errors = run.errors > len(run.failed_claims)
+            if has_other_errors and own and own[0].last == run.ended_at:
+                return run
+            if any(copy.last >= run.ended_at for copy in own or of_tool):
                 continue
             if own or (claim.namespace, claim.name) in run.failed_claims:
                 return run
@@ -203,7 +215,7 @@ class Backups:
         return doubts[0] if doubts else None
 
     def failure_of(self, claim: VolumeClaim) -> BackupRun | None:
-        """Return the last backup run for a PVC or its namespace, if that failed and lacks the volume."""
+        """Return the last backup run for a PVC or its namespace, if its failure may concern the volume."""
         return self.answer(claim).failure
 
     def archiving_fails_since(self, claim: VolumeClaim) -> datetime | None:

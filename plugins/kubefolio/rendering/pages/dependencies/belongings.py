@@ -9,6 +9,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
+from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.dependencies.rebuild import (
     SecretKeeper,
     Stage,
@@ -16,6 +17,7 @@ from kubefolio.model.dependencies.rebuild import (
     list_roots,
     list_secret_keepers,
 )
+from kubefolio.model.dependencies.roles import CONTROLLERS
 from kubefolio.model.reference.secrets import list_kept_by, list_unmade
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
@@ -38,8 +40,8 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
             names[_MAX_NAMED:] = [tr("and {count} more", count=len(names) - _MAX_NAMED)]
         return encode(what) + ": " + Markup(", ").join(map(encode, names)) if names else what  # one text would be cut
 
-    if world.site.is_private and first.is_foundation:
-        yield name(tr("To install first, unless the cluster comes with it"), _name_charts(first))
+    if world.site.is_private and (foundation := list(_name_foundation(world, first))):
+        yield name(tr("To install first, unless the cluster comes with it"), foundation)
     if any(application.gitops or application.declared for application in world.application_pages):
         yield name(tr("Access to the Git repository"), _name_roots(world))
     if world.site.shows_audit:  # these are protections
@@ -58,13 +60,18 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
         yield tr("Any Secret that was created by hand")
 
 
-def _name_charts(stage: Stage) -> Iterator[str]:
-    for application in stage.applications:
+def _name_foundation(world: World, first: Stage) -> Iterator[str]:
+    """Yield the charts of the first stage, and the GitOps controller if it's none of the applications."""
+    members = first.applications if first.is_foundation else []
+    for application in members:
         if not application.charts:
             yield f"{application.short_name} {application.version}".strip()
         for chart in application.charts:
             name = tr("the chart {name}", name=format_chart(chart))
             yield tr("{path} from {repository}", path=name, repository=chart.repository) if chart.repository else name
+    installed = set(map(software_id, members))
+    in_use = {application.deployed_by for application in world.application_pages}
+    yield from (name for software, name in CONTROLLERS.items() if name in in_use and software not in installed)
 
 
 def _name_roots(world: World) -> Iterator[str]:
