@@ -220,7 +220,7 @@ def test_a_strict_build_names_each_block_that_may_be_meant_either_way(tmp_path, 
     doubtful = ["{{ port | default(80) }}", "{{ 1 + 1 }}", "{% if a is defined %}b{% endif %} {{ .c }}", "{# a #}"]
     clear = ["{{ .Values.a }} {{ item }} ${{ false }} ${#a}", "{{ size | default(1) }}", "{% raw %}{# a #}{% endraw %}"]
     doubtful.append("${{ size }} ${{ matrix.os }}")
-    clear.append('{{ "{{" }} a {{ "}}" }}')
+    doubtful.append('{{ "{{" }} $labels.pod {{ "}}" }}')
     site = SmallSite(tmp_path, engine)
     site.configure()
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))

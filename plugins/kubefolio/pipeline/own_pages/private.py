@@ -215,7 +215,7 @@ class PrivateFiles:
         public = self._list_public(paths)
         included = {path for path in self._uses.list_included(public) if not self.is_whole_page(path)}
         assets = {path for path in paths | self.attachments if not path.endswith(PAGE_SUFFIXES)}
-        mentioned = self._uses.list_mentioned(public | included, assets, str(self.config))
+        mentioned = self._uses.list_mentioned(public | included, assets, str(self.config), counts_prose=False)
         return paths - included - public - self._add_translations(mentioned, assets)
 
     def _list_public(self, doubtful: set[str]) -> set[str]:

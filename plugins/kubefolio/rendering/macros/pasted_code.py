@@ -41,8 +41,6 @@ _BUILT_IN |= {"plugin", *DEFAULT_NAMESPACE}
 _USE = re.compile(r"""(?<![\w.$])(?P<name>\w+)(?:(?P<call>\()|(?:\.|\[["']?)(?P<field>\w+))|"[^"]*"|'[^']*'""")
 """A name that's called or has a field. Strings are matched to skip them."""
 _OUR_LINK = re.compile(r'<a (?:class="kf-fact"|href="claim:).*?</a>')
-_ESCAPE = re.compile(r"""\W\W-? *(?:"[^"]*"|'[^']*') *-?\W\W""")
-"""Jinja's own way to print its delimiters, as `{{ "{{" }}`."""
 DOUBT_MACRO = "kubefolio_doubt"
 """The function that gets a page's text, and the positions of the tags that may be meant either way."""
 _JUDGED = "<judged>"
@@ -150,7 +148,7 @@ class PastedCode(Extension):
             if first in typed:
                 is_doubtful = self._could_run(group, variables)
             elif first in foreign:
-                is_doubtful = not _ESCAPE.fullmatch(first.text)
+                is_doubtful = True
             else:  # another program's variable may have the name of one of the page's
                 is_doubtful = first.code_end in pasted_blocks and not uses_our_names(first.text)
             if is_doubtful:
