@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from msgspec.structs import replace
 
 from kubefolio.config.load import load_settings
 from kubefolio.core.files import cache_folder, find_asset
@@ -40,6 +41,7 @@ class _Lab:
         self.refused = "^$"
         self.status = 403
         self.uid = "first"
+        self.groups = ["apps/v1", "argoproj.io/v1alpha1"]
         self.installed = "2020-01-01T00:00:00Z"
         self.objects = {"nodes": [describe_object(NODE)], "deployments": [describe_deployment("jellyfin")]}
 
@@ -55,9 +57,7 @@ class _Lab:
         system = {"metadata": {"name": "kube-system", "uid": self.uid, "creationTimestamp": self.installed}}
         bodies = {
             "version": {"gitVersion": "v1.34.0"},
-            "apis": {
-                "groups": [{"versions": [{"groupVersion": group}]} for group in ("apps/v1", "argoproj.io/v1alpha1")]
-            },
+            "apis": {"groups": [{"versions": [{"groupVersion": group}]} for group in self.groups]},
             "namespaces": {"items": [system]},
             "query": {"status": "success", "data": {"resultType": "vector", "result": []}},
             "query_range": {"status": "success", "data": {"resultType": "matrix", "result": []}},
@@ -320,7 +320,25 @@ def test_check_is_unverified_while_one_of_two_clusters_gives_nothing(site, lab, 
     site.succeed("snapshot")
     site.configure(clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "snapshot.json"}})
     lab.refused, lab.status = "/v1", status
-    assert "? home: " in site.refuse("check", code=3)
+    output = site.refuse("check", code=3)
+    assert "? home: " in output
+    assert "add --from" not in output
+
+
+def test_one_of_two_clusters_is_not_all_that_the_site_may_name(site, lab):
+    site.succeed("snapshot")
+    lab.uid = "second"
+    site.configure(clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "snapshot.json"}})
+    site.succeed("build")
+    for command in ("check", "build"):
+        assert "only some of the cluster's names" in site.succeed(command, "--from", "home")
+
+
+def test_build_warns_of_an_unpublished_name_as_check_does(site, lab):
+    lab.objects["deployments"].append(describe_deployment("zorbledger"))
+    site.write("docs/index.md", "# Home\n\nLast week, zorbledger was slow.\n")
+    for command in ("check", "build"):
+        assert site.succeed(command).count("docs/index.md:3: has a name that generated pages keep private") == 1
 
 
 # --- a cluster that was installed again
@@ -393,6 +411,30 @@ def test_an_empty_cluster_replaces_nothing_even_if_no_id_can_be_read(lab):
     lab.reinstall("second")
     for _ in range(2):
         assert NODE in preview().read_text()
+
+
+@pytest.mark.usefixtures("site")
+def test_a_role_that_loses_the_namespaces_with_a_rebuild_still_leads_to_the_old_data(lab):
+    preview()
+    lab.reinstall("second")
+    lab.refused = "/namespaces"
+    for _ in range(2):
+        assert NODE in preview().read_text()
+
+
+@pytest.mark.usefixtures("site")
+def test_a_cluster_that_refuses_the_account_takes_no_kind_from_the_last_data(lab):
+    def read():
+        settings = replace(load_settings(FILE), edition="private")
+        return read_site(settings, datetime.now(UTC), policy=Policy(is_serving=True), config_file=FILE).facts
+
+    lab.groups.append("velero.io/v1")
+    lab.objects["backups"] = [describe_object("nightly-1")]
+    read()
+    lab.reinstall("second")
+    lab.groups.pop()
+    lab.refused = "/v1"
+    assert [backup.name for backup in read().backups.known] == ["nightly-1"]
 
 
 def test_the_command_for_the_old_site_works_with_several_clusters_and_before_the_new_one_answers(site, lab, tmp_path):

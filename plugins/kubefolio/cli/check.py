@@ -36,7 +36,7 @@ from kubefolio.pipeline.own_pages.application_measures import judge_measured_app
 from kubefolio.pipeline.own_pages.written import read_pages
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
-from kubefolio.pipeline.rules import WITHOUT_CLUSTER, qualify_scan
+from kubefolio.pipeline.rules import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER, qualify_scan
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN
 from kubefolio.privacy.known import ORDER
@@ -136,7 +136,7 @@ def _describe_sources(site: OwnSite) -> Iterator[Finding]:
         if is_locked_out(cluster.facts):
             yield Finding("unverified", name_cluster(cluster.name, NOTHING_LISTED) if cluster.name else NOTHING_LISTED)
     if any("kubernetes" in failed_sources(cluster.facts) for cluster in edition.clusters):
-        yield Finding("skipped", WITHOUT_CLUSTER)
+        yield Finding("skipped", WITHOUT_ONE_CLUSTER if site.settings.clusters else WITHOUT_CLUSTER)
 
 
 def _find_broken_pages() -> Iterator[Finding]:
@@ -248,9 +248,10 @@ def _scan(site: OwnSite, folder: Path) -> Iterator[Finding]:
         return
     pages = [re.sub(r"\.md$", ".html", path) for path in site.list_paths(folder)]
     is_ours = PLUGIN in list_plugins(read_config(CONFIG)) or any((folder / page).exists() for page in pages)
-    is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)  # else its pages differ
+    is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)
+    has_same_pages = is_read and not site.settings.cluster_names  # `--from NAME` only reads one of the site's clusters
     with working(f"Scanning {folder}"):
-        report = site.scan(folder, pages if is_ours and is_read else ())
+        report = site.scan(folder, pages if is_ours and has_same_pages else ())
     if not report.total:
         scanned = count(len(list_pages(folder)), "page")
         caveat = qualify_scan(site.edition)

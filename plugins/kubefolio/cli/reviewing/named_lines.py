@@ -9,11 +9,16 @@ from kubefolio.cli.terminal.output import Finding, Level
 from kubefolio.config.load import load_settings
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.pipeline.edition import Edition
-from kubefolio.pipeline.own_pages.mentions import find_mentions
-from kubefolio.pipeline.own_pages.own_texts import read_own_words
+from kubefolio.pipeline.own_pages.mentions import (
+    HAS_UNAPPROVED,
+    TO_PUBLISH,
+    find_lines,
+    find_mentions,
+    find_unapproved_lines,
+)
 from kubefolio.privacy.decisions import FILE
-from kubefolio.privacy.findings import conceal_in_path
-from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
+from kubefolio.privacy.findings import Place, conceal_in_path
+from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import Names
 
 
@@ -22,7 +27,7 @@ def find_private_names(known: Iterable[KnownValue], names: Names | None = None) 
     private = [value for value in known if value.kind == "name"]
     problem = f"has a name that {FILE} keeps private"
     if not (names and private):
-        yield from _find_in_pages(private, "error", problem)
+        yield from _describe(find_lines(CONFIG, private), "error", problem)
         return
     accepted = load_settings(CONFIG).decisions.text
     step = "Change the sentence, or if it's only a word there, accept it in a terminal: kubefolio review"
@@ -37,15 +42,9 @@ def find_private_names(known: Iterable[KnownValue], names: Names | None = None) 
 
 
 def find_unapproved_names(edition: Edition) -> Iterator[Finding]:
-    """Yield a warning for each line with a name that isn't published. The scan allows those in the owner's pages."""
-    names = (value for value in edition.list_searched(()) if value.origin == UNAPPROVED)
-    return _find_in_pages(names, "warning", "has a name that generated pages keep private")
+    """Yield a warning for each line with a name that isn't published."""
+    return _describe(find_unapproved_lines(CONFIG, edition), "warning", HAS_UNAPPROVED)
 
 
-def _find_in_pages(names: Iterable[KnownValue], level: Level, problem: str) -> Iterator[Finding]:
-    index = KnownIndex(names)
-    step = "Change the sentence, or publish the name: kubefolio review --all"
-    for page, _, text in read_own_words(CONFIG):  # without what only addresses us, such as `app:` links
-        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
-            if any(index.find(words.encode())):
-                yield Finding(level, f"{problem}.\n{step}", "Names", page, line)
+def _describe(places: Iterable[Place], level: Level, problem: str) -> Iterator[Finding]:
+    return (Finding(level, f"{problem}.\n{TO_PUBLISH}", "Names", place.file, place.line) for place in places)

@@ -6,10 +6,14 @@ from pathlib import Path
 
 from msgspec import structs
 
+from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.own_pages.own_texts import read_own_words
 from kubefolio.privacy.findings import Leak, Mention, Place
-from kubefolio.privacy.known import KnownIndex, KnownValue
+from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
+
+HAS_UNAPPROVED = "has a name that generated pages keep private"
+TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"
 
 
 def find_mentions(config_file: Path, known: Collection[KnownValue], names: Names) -> list[Mention]:
@@ -22,6 +26,20 @@ def find_mentions(config_file: Path, known: Collection[KnownValue], names: Names
                 entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
                 mentions.append(Mention(name, Place(file, number), " ".join(line.split()), entry))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
+
+
+def find_lines(config_file: Path, known: Collection[KnownValue]) -> Iterator[Place]:
+    """Yield each line of the owner's published pages that has one of these names."""
+    index = KnownIndex(known)
+    for page, _, text in read_own_words(config_file) if known else ():  # without what only addresses us, as `app:` does
+        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
+            if any(index.find(words.encode())):
+                yield Place(page, line)
+
+
+def find_unapproved_lines(config_file: Path, edition: Edition) -> Iterator[Place]:
+    """Yield each line with a name that isn't published. The scan allows those in the owner's pages."""
+    return find_lines(config_file, [known for known in edition.list_searched(()) if known.origin == UNAPPROVED])
 
 
 def describe_mention(name: str, file: str, line: str) -> str:

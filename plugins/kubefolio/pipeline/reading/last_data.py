@@ -202,7 +202,7 @@ class LastData:
             if lists_nothing(facts):
                 return f"the only last data is from other sources, such as an older kubeconfig. {step}"
             former_id = _read_id(file)
-            is_other = bool(cluster_of(facts)) or former_id == _NO_ID
+            is_other = bool(cluster_of(facts)) or former_id == _NO_ID or _is_empty(facts)
             # New certificates count as other sources, but so does a second cluster that runs beside this one.
             if is_other and (self.locate(former_id).exists() or _was_read_before(last, facts)):
                 confirm = f'Once you have restored it, give the kubefolio plugin rebuilt_from: ["{former_id}"]'
@@ -293,10 +293,12 @@ def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_l
 
 def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
     """Replace whole readings only: the answer to a single query has no date of its own to show."""
+    # A reinstalled cluster refuses the old account, but still says which kinds it lacks. That's not about `last`.
+    lockout = find_shortfall(live.deployments) if lists_nothing(live) else None
     replacements = {}
     for name, reading in readings(live):
         recorded = getattr(last, name)
-        shortfall = find_shortfall(reading)
+        shortfall = find_shortfall(reading) or (lockout if reading.origin.source == "kubernetes" else None)
         is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
         if shortfall and (is_lost or is_failure(shortfall)):
             replacements[name] = stand_in(recorded, shortfall) or reading

@@ -60,7 +60,7 @@ def add_scan_names(
         if snapshot.names:
             edition = edition.add_names(snapshot.names)
             edition = replace(edition, remembered_ids=edition.remembered_ids | {cluster_of(snapshot.facts)})
-    has_all = True
+    has_all = not settings.cluster_names[1:]  # `--from NAME` doesn't read a site's other clusters
     has_any = bool(remembered)
     for own in clusters:
         facts = own[0].facts
