@@ -6,6 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.core.files import read_if_there, write_whole
+from kubefolio.core.page_text import blank_comments
 from kubefolio.core.terminal import plain
 from kubefolio.pipeline.callbacks import Uncounted
 from kubefolio.pipeline.own_pages.left_out import LeftOut
@@ -42,7 +43,7 @@ class PublicFiles:
             yield Problem(Severity.ADVICE, Uncounted(f"{_name_some(pages)}: {text}"))
 
     def _has_lost_a_file(self, page: str) -> bool:
-        written = read_leniently(self._left_out.docs / page)
+        written = blank_comments(read_leniently(self._left_out.docs / page))
         shown = self._left_out.unlink(written, page)
         lost = set(list_targets(written)).difference(list_targets(shown)) if shown != written else set()
         return any(posixpath.splitext(target)[1] not in ("", ".html", *PAGE_SUFFIXES) for target in lost)
