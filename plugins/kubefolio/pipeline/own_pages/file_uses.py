@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from kubefolio.config.mkdocs_yml import list_plugins
-from kubefolio.core.page_text import blank_code, blank_comments, blank_todos
+from kubefolio.core.page_text import blank_code_spans, blank_comments, blank_todos
 from kubefolio.pipeline.own_pages.links import resolve_link, rewrite_links
 from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, read_leniently
 
@@ -43,10 +43,9 @@ _WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
 """Some languages put no space before or after a file's name."""
 _COMPUTED_NAME = re.compile(r"(?<![\w.-])([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
 """As `step{{ number }}.png`. Without a start, the rest of the name must be elsewhere in the page."""
-_MARKUP = re.compile(r"\A---\s*?\n(?s:.*?)\n---|\]\((?:[^()]|\([^()]*\))*\)|\]:.*|\[\[.*?\]\]|<\w[^<>]*>|\{.*\}")
-"""Front matter, a link's target, a wiki link, an HTML tag, or a list of attributes."""
-_ALSO_IN_CODE = re.compile(r"(?s:<(?:script|style)\b.*?</s|\{\{.*?\}\}|\{%.*?%\})|https?://\S+|\b(?:click|link) .*\"")
-"""A script, a style, a macro, a whole URL, or a link in a Mermaid diagram."""
+_NAME_IN_SENTENCE = re.compile(r"""(?<=\w )[\w./-]+\.\w+(?=[.,;:!?]?(?:\s(?!["'])|$))""")
+"""As in `It saves a.png.` What loads a file has some sign beside its name, or a link's title in quotes."""
+_URL = re.compile(r"https?://\S+")
 _PATTERN_SIGN = re.compile(r"[*?[(]")
 _ALTERNATIVES = re.compile(r"\{([^{}]*,[^{}]*)\}|@\(([^()]*)\)")
 _REPETITION = re.compile(r"[!+?*]\([^()]*\)")
@@ -114,7 +113,7 @@ class FileUses:
     ) -> set[str]:
         """Return the files among some whose name is in the sources or in a text, or in a file that those mention.
 
-        Without `counts_prose`, a page's sentences, comments and code mention nothing.
+        Without `counts_prose`, a page's sentences, comments and inline code mention nothing.
         """
         mentioned = set(self.find_names(text)).intersection(among)
         waiting = [*sources, *mentioned] if among else []
@@ -123,9 +122,7 @@ class FileUses:
             new = set(self.find_names(self._read(source))).intersection(among) - mentioned
             if new and source.endswith(PAGE_SUFFIXES):
                 page = self._read(source)
-                new &= self.find_meant(page, source)
-                if not counts_prose:
-                    new &= set(self.find_names(_select_markup(page)))
+                new &= self.find_meant(page if counts_prose else _drop_prose(page), source)
             mentioned |= new
             waiting += new
         return mentioned
@@ -155,9 +152,10 @@ class FileUses:
                 yield from (path for name, path in fitting if start or name.removesuffix(end) in text)
 
 
-def _select_markup(page: str) -> str:
-    """Return the parts of a page that can load a file, or link to one."""
-    return "\n".join((*_MARKUP.findall(blank_code(page)), *_ALSO_IN_CODE.findall(blank_comments(page))))
+def _drop_prose(page: str) -> str:
+    """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""
+    shown = blank_comments(page)
+    return "\n".join((_NAME_IN_SENTENCE.sub("", blank_code_spans(shown)), *_URL.findall(shown)))
 
 
 @lru_cache(maxsize=4096)
