@@ -239,6 +239,7 @@ class _History:
 
     def __init__(self, facts: FactSet) -> None:
         self._stores = {(store.namespace, str(store.name)): store for store in seen(facts.object_stores)}
+        self._servers = {(each.namespace, each.server or each.name) for each in seen(facts.databases)}
         self._runs: dict[tuple[str, str], list[DatabaseBackupRun]] = defaultdict(list)
         for run in seen(facts.database_backup_runs):
             self._runs[run.namespace, run.database].append(run)
@@ -257,6 +258,15 @@ class _History:
         runs = self._runs[database.namespace, database.name]
         has_run = any(run.method == "plugin" and run.phase == "completed" for run in runs)
         return bool(database.object_store and (has_run or (window and window.completed_at)))
+
+    def _is_in_former_folder(self, database: Database, started_at: datetime) -> bool:
+        """Return whether the plugin has no backup in today's folder, but one since then under an abandoned name."""
+        store = self._stores.get((database.namespace, str(database.object_store)))
+        window = self._find_window(database)
+        if not store or (window and window.completed_at):
+            return False
+        abandoned = (each for each in store.windows if (database.namespace, each.server) not in self._servers)
+        return any(each.completed_at and each.completed_at >= started_at for each in abandoned)
 
     def find_first_point(self, database: Database) -> datetime | None:
         """Return the earliest time to which a database can be restored."""
@@ -281,14 +291,12 @@ class _History:
             "plugin": store.destination if store else "unknown",
             "volumeSnapshot": "snapshot",
         }
-        window = self._find_window(database)
-        has_new_folder = bool(store and store.windows) and not (window and window.completed_at)
         for run in runs:
             time = run.completed_at or run.created_at
             if time and run.phase == "completed":
                 # The plugin's Backup doesn't name its folder, and a restored database usually gets another one.
                 is_own = not database.created_at or time >= database.created_at
-                is_elsewhere = run.method == "plugin" and has_new_folder
+                is_elsewhere = run.method == "plugin" and self._is_in_former_folder(database, run.created_at or time)
                 place = folder if run.method == "plugin" and is_own and not is_elsewhere else run.store
                 destination = by_method.get(run.method, built_in)
                 yield _Attempt(time, Reference.to("Backup", run), destination, place, is_elsewhere)

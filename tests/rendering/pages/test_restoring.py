@@ -173,6 +173,20 @@ def test_an_error_that_no_other_volume_explains_may_be_a_failed_dump():
     assert re.search("00000000 .* The last run of Velero had errors", shop)
 
 
+def test_renaming_the_schedule_silences_no_unexplained_error():
+    objects = Life("Velero", ["others", "good"]).list_objects()
+    find_kind(objects, "Schedule")["metadata"]["name"] = "renamed"
+    assert find_answer(each for each in objects if not each["metadata"]["name"].endswith("-scans")).has_copy_of_failure
+
+
+def test_each_failed_volume_without_a_claim_explains_an_error():
+    objects = Life("Velero", ["others"]).list_objects()
+    find_kind(objects, "Backup")["status"]["errors"] = 2
+    failed = objects.pop()
+    scratch = [failed | {"metadata": failed["metadata"] | {"name": name, "annotations": {}}} for name in "ab"]
+    assert not find_answer([*objects, *scratch]).is_in_trouble
+
+
 @pytest.mark.parametrize("run", ["others", "this"])
 def test_the_map_only_names_a_failure_beside_a_volume_that_it_concerns(run):
     pages = render_pages(read_objects(Life("Velero", [run, "good"]).list_objects()))
@@ -206,6 +220,11 @@ def test_an_old_snapshot_does_not_widen_the_buckets_window():
 def test_a_backup_is_not_in_the_folder_of_a_later_server_name():
     objects = Life("CloudNativePG", ["good"]).list_objects()
     assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
+    windows = find_kind(objects, "ObjectStore")["status"]["serverRecoveryWindow"]
+    saved = windows["orders"]
+    windows["orders"] = {}  # the plugin hasn't looked yet
+    assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
+    windows["orders"] = saved
     find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"]["serverName"] = "orders-v2"
     (copy,) = find_answer(objects).copies
     assert (copy.last, copy.store, copy.replays_until) == (find_night(0), None, None)

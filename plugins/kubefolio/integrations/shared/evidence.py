@@ -86,6 +86,8 @@ class BackupRun:
     """Its schedule as in `BackupCopy.by`, unless another has replaced that."""
     failed_claims: frozenset[ClaimKey] = frozenset()
     """The claims that it tried to save, and couldn't."""
+    failed_uploads: int = 0
+    """How many volumes it couldn't save, also those without a claim."""
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:

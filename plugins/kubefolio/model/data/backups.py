@@ -61,7 +61,7 @@ class BackupAnswer:
     def has_copy_of_failure(self) -> bool:
         """Return whether the run that failed has saved the volume all the same."""
         run = self.failure
-        return any(run and (copy.by, copy.last) == (run.by, run.ended_at) for copy in self.copies)
+        return any(run and (copy.tool, copy.last) == (run.tool, run.ended_at) for copy in self.copies)
 
     @property
     def is_in_trouble(self) -> bool:
@@ -153,14 +153,14 @@ class Backups:
                 last_runs[run.by] = run
         for position, run in enumerate(last_runs.values()):
             own = [copy for copy in copies if copy.by == run.by]
-            of_tool = [copy for copy in copies if copy.tool == run.tool]
+            comparable = own or [copy for copy in copies if copy.tool == run.tool]
             if run.is_complete:
                 continue
             # A hook that should have dumped a database fails, and the volume is still uploaded.
-            has_other_errors = run.errors > len(run.failed_claims)
-            if has_other_errors and own and own[0].last == run.ended_at:
+            has_other_errors = run.errors > run.failed_uploads
+            if has_other_errors and comparable and comparable[0].last == run.ended_at:
                 return run
-            if any(copy.last >= run.ended_at for copy in own or of_tool):
+            if any(copy.last >= run.ended_at for copy in comparable):
                 continue
             if own or (claim.namespace, claim.name) in run.failed_claims:
                 return run
