@@ -61,7 +61,9 @@ class BackupAnswer:
     def has_copy_of_failure(self) -> bool:
         """Return whether the run that failed has saved the volume all the same."""
         run = self.failure
-        return any(run and (copy.tool, copy.last) == (run.tool, run.ended_at) for copy in self.copies)
+        if not (run and run.is_partial):
+            return False
+        return any((copy.tool, copy.last) == (run.tool, run.ended_at) for copy in self.copies)
 
     @property
     def is_in_trouble(self) -> bool:
