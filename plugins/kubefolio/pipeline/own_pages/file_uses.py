@@ -43,7 +43,7 @@ _WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
 """Some languages put no space before or after a file's name."""
 _COMPUTED_NAME = re.compile(r"(?<![\w.-])([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
 """As `step{{ number }}.png`. Without a start, the rest of the name must be elsewhere in the page."""
-_NAME_IN_SENTENCE = re.compile(r"""(?<=\w )[\w./-]+\.\w+(?=[.,;:!?]?(?:\s(?!["'])|$))""")
+_NAME_IN_SENTENCE = re.compile(r"""(?<=\w\s)\**[\w./-]+\.\w+(?=\**[.,;:!?]?(?:\s(?!["'])|$))""")
 """As in `It saves a.png.` What loads a file has some sign beside its name, or a link's title in quotes."""
 _URL = re.compile(r"https?://\S+")
 _PATTERN_SIGN = re.compile(r"[*?[(]")
@@ -113,7 +113,7 @@ class FileUses:
     ) -> set[str]:
         """Return the files among some whose name is in the sources or in a text, or in a file that those mention.
 
-        Without `counts_prose`, a page's sentences, comments and inline code mention nothing.
+        Without `counts_prose`, a name doesn't count in a page's comments, in its inline code, or between plain words.
         """
         mentioned = set(self.find_names(text)).intersection(among)
         waiting = [*sources, *mentioned] if among else []
@@ -122,10 +122,19 @@ class FileUses:
             new = set(self.find_names(self._read(source))).intersection(among) - mentioned
             if new and source.endswith(PAGE_SUFFIXES):
                 page = self._read(source)
-                new &= self.find_meant(page if counts_prose else _drop_prose(page), source)
+                new &= self.find_meant(page if counts_prose else self._drop_prose(page), source)
             mentioned |= new
             waiting += new
         return mentioned
+
+    def _drop_prose(self, page: str) -> str:
+        """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""
+
+        def drop(word: re.Match[str]) -> str:
+            return "" if any(self.find_names(word[0])) else word[0]  # not the v1.8 of `Talos v1.8 upgrade.png`
+
+        shown = blank_comments(page)
+        return "\n".join((_NAME_IN_SENTENCE.sub(drop, blank_code_spans(shown)), *_URL.findall(shown)))
 
     def find_meant(self, text: str, page: str) -> set[str]:
         """Return the files that a page names. Editors call each pasted picture image.png, so a link means its own."""
@@ -150,12 +159,6 @@ class FileUses:
             for files in self._by_last_word.values():
                 fitting = ((name, path) for name, path in files if fnmatchcase(name, f"{start}*{end}"))
                 yield from (path for name, path in fitting if start or name.removesuffix(end) in text)
-
-
-def _drop_prose(page: str) -> str:
-    """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""
-    shown = blank_comments(page)
-    return "\n".join((_NAME_IN_SENTENCE.sub("", blank_code_spans(shown)), *_URL.findall(shown)))
 
 
 @lru_cache(maxsize=4096)
