@@ -231,7 +231,7 @@ class _Attempt(NamedTuple):
     """None if it failed."""
     store: Store | None = None
     is_in_former_folder: bool = False
-    """Whether `serverName` has changed since, so that today's WAL can't be replayed on it."""
+    """Whether `serverName` or the ObjectStore has changed since, so that today's WAL can't be replayed on it."""
 
 
 class _History:
@@ -239,7 +239,11 @@ class _History:
 
     def __init__(self, facts: FactSet) -> None:
         self._stores = {(store.namespace, str(store.name)): store for store in seen(facts.object_stores)}
-        self._servers = {(each.namespace, each.server or each.name) for each in seen(facts.databases)}
+        in_use = {(each.namespace, each.object_store, each.server or each.name) for each in seen(facts.databases)}
+        self._abandoned: dict[str, list[RecoveryWindow]] = defaultdict(list)
+        for store in self._stores.values():
+            windows = (each for each in store.windows if (store.namespace, store.name, each.server) not in in_use)
+            self._abandoned[store.namespace] += windows
         self._runs: dict[tuple[str, str], list[DatabaseBackupRun]] = defaultdict(list)
         for run in seen(facts.database_backup_runs):
             self._runs[run.namespace, run.database].append(run)
@@ -260,12 +264,11 @@ class _History:
         return bool(database.object_store and (has_run or (window and window.completed_at)))
 
     def _is_in_former_folder(self, database: Database, started_at: datetime) -> bool:
-        """Return whether the plugin has no backup in today's folder, but one since then under an abandoned name."""
-        store = self._stores.get((database.namespace, str(database.object_store)))
+        """Return whether the plugin has no backup in today's folder, but one since then in an abandoned folder."""
         window = self._find_window(database)
-        if not store or (window and window.completed_at):
+        if window and window.completed_at:
             return False
-        abandoned = (each for each in store.windows if (database.namespace, each.server) not in self._servers)
+        abandoned = self._abandoned[database.namespace]
         return any(each.completed_at and each.completed_at >= started_at for each in abandoned)
 
     def find_first_point(self, database: Database) -> datetime | None:

@@ -217,14 +217,17 @@ def test_an_old_snapshot_does_not_widen_the_buckets_window():
     assert [copy.recoverable_since for copy in find_answer(objects).copies] == [find_night(30)]
 
 
-def test_a_backup_is_not_in_the_folder_of_a_later_server_name():
+@pytest.mark.parametrize("setting", ["serverName", "barmanObjectName"])
+def test_a_backup_is_not_in_a_folder_that_was_chosen_later(setting):
     objects = Life("CloudNativePG", ["good"]).list_objects()
+    spec = {"configuration": {"destinationPath": "s3://cellar"}}
+    objects.append(thing("barmancloud.cnpg.io/v1", "ObjectStore", "shop/orders-v2", spec))
     assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
     windows = find_kind(objects, "ObjectStore")["status"]["serverRecoveryWindow"]
     saved = windows["orders"]
     windows["orders"] = {}  # the plugin hasn't looked yet
     assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
     windows["orders"] = saved
-    find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"]["serverName"] = "orders-v2"
+    find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"][setting] = "orders-v2"
     (copy,) = find_answer(objects).copies
     assert (copy.last, copy.store, copy.replays_until) == (find_night(0), None, None)
