@@ -65,7 +65,7 @@ def test_only_failed_queries_come_from_the_snapshot(settings: Settings, server: 
     assert [one.id for one in facts.queries.known] == sorted(without_pods)
     assert facts.queries.origin.observed_at == NOON
     assert not facts.queries.origin.from_snapshot
-    assert list_problems(facts) == (f"prometheus: query {BROKEN.id} failed, so this is from the last snapshot",)
+    assert list_problems(facts) == (f"prometheus: query {BROKEN.id}: it failed, so this is from the last snapshot",)
     reason = "Prometheus answered HTTP 422 Unprocessable Entity"
     assert told == [f"prometheus: query {BROKEN.id}: {reason}"]
 

@@ -131,7 +131,9 @@ class Judge:
                     name=[name_of(workload), self._kind_and_replicas(workload)],
                     container=[container["name"], role],
                     image=[container["image"]],
-                    requests=describe_resources(get(container, "resources.requests", {})),
+                    requests=describe_resources(
+                        get(container, "resources.limits", {}) | get(container, "resources.requests", {})
+                    ),
                     limits=describe_resources(get(container, "resources.limits", {})),
                 )
 
