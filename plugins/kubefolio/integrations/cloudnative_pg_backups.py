@@ -301,7 +301,7 @@ class _History:
                 is_own = not database.created_at or time >= database.created_at
                 is_elsewhere = run.method == "plugin" and self._is_in_former_folder(database, run.created_at or time)
                 place = folder if run.method == "plugin" and is_own and not is_elsewhere else run.store
-                destination = by_method.get(run.method, built_in)
+                destination: Destination = "unknown" if is_elsewhere else by_method.get(run.method, built_in)
                 yield _Attempt(time, Reference.to("Backup", run), destination, place, is_elsewhere)
             elif time and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
                 yield _Attempt(time, Reference.to("Backup", run), None)

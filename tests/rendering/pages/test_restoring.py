@@ -231,3 +231,4 @@ def test_a_backup_is_not_in_a_folder_that_was_chosen_later(setting):
     find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"][setting] = "orders-v2"
     (copy,) = find_answer(objects).copies
     assert (copy.last, copy.store, copy.replays_until) == (find_night(0), None, None)
+    assert copy.destination == "unknown"
