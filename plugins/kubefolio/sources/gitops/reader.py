@@ -1,7 +1,7 @@
 """Read what a GitOps repository declares, without a cluster, and without running anything in it."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from itertools import chain
 from pathlib import Path
@@ -204,27 +204,28 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     nodes = list(chain.from_iterable(walk.nodes for walk in walks.values()))
     for node in nodes:
         repo.helm_requests.update(node.build.helm_requests)
-    unread: list[Unread] = []
+    unreached: list[Unread] = []
     if _may_be_applied_by_hand(repo, nodes):
-        walks = _add_standalone(walks, read_standalone(delivery, written, checkout.join("", settings.path or "") or ""))
-    elif settings.path is None:
-        unread += find_unreached(repo, written, nodes)
+        top_folder = checkout.join("", settings.path or "") or ""
+        walks = _add_standalone(walks, read_standalone(delivery, written, top_folder))
+    elif settings.path is None:  # with `path`, the other folders are left out on purpose
+        unreached += find_unreached(repo, written, nodes)
 
     choice = _choose_environment(walks, settings)
     applications = add_readmes(_connect(choice), repo.tree)
     deployed_sets = tuple(dict.fromkeys(chain.from_iterable(walk.sets for walk in choice.walks)))
-    rest = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
+    retired = [delivery.node(obj) for obj in find_retired(roots.written, nodes)]
+
+    # Collect the reasons why the list of applications may be incomplete.
     _forget_found_paths(repo, nodes)
     dead_ends = list(find_dead_ends(repo, applications, deployed_sets))
     dead_ends += find_other_tools(repo, written, applications)
-    has_generators = any(part.kind in ("generator", "clusters") or part.tool == GITOPS_SETS for part in dead_ends)
-    if has_generators or any(NO_JSONNET in node.build.unknown for node in nodes):
-        unread = []  # generators and Jsonnet may well lead there
+    if _has_unread_generators(dead_ends, nodes):
+        unreached = []  # they may well deploy those folders
     dead_ends += find_invalid(repo)
-    if not (unread or dead_ends):  # else those explain them
+    if not (unreached or dead_ends):  # else those explain why a route leads to no application
         dead_ends += find_stray_routes(applications)
-    if choice.left_out:
-        unread.append(Unread("environment", tuple(map(text, choice.left_out))))
+    not_shown = [Unread("environment", tuple(map(text, choice.left_out)))] if choice.left_out else []
     return GitopsFacts(
         repository=msgspec.structs.replace(
             repository,
@@ -232,17 +233,23 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             environment=Untrusted(choice.environment),
             shown_environments=tuple(map(Untrusted, choice.names)),
             remote=strip_credentials(own.url),
-            unread=(*unread, *dead_ends),
+            unread=(*unreached, *not_shown, *dead_ends),
             pulls_charts=settings.pull_charts,
         ),
         declared=applications,
         order=_list_steps(applications, choice.walks),
         retired=ordered(
-            forget_mentions(declared(node, delivery)) for node in rest if node.obj.kind != "ApplicationSet"
+            forget_mentions(declared(node, delivery)) for node in retired if node.obj.kind != "ApplicationSet"
         ),
-        sets=deployed_sets + sets(rest, deployed=False),
+        sets=deployed_sets + sets(retired, deployed=False),
         versions=environments.choose(choice.versions, choice.compared),
     )
+
+
+def _has_unread_generators(dead_ends: list[Unread], nodes: list[Node]) -> bool:
+    """Return whether generators or Jsonnet may create Argo CD or Flux objects that weren't read."""
+    has_generators = any(part.kind in ("generator", "clusters") or part.tool == GITOPS_SETS for part in dead_ends)
+    return has_generators or any(NO_JSONNET in node.build.unknown for node in nodes)
 
 
 def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
@@ -326,41 +333,58 @@ def _merge_connections(copies: list[DeclaredApplication]) -> DeclaredApplication
 
 
 def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Choice:
-    shown = list(walks)
+    """Choose the environments to show: that of the `environment` option, else those most likely to be production."""
+    if "" in walks:  # the root objects name no environments, so this is the only walk
+        return _choose_stage(walks[""], settings)
+    chosen = settings.environment or production(walks)
+    by_environment = {name: list(walk.applications) for name, walk in walks.items()}
+    versions = environments.versions(by_environment, str)
+    in_production = [name for name in walks if stage(name) == PRODUCTION]
+    without_stage = [name for name in walks if stage(name) is None]  # like `home`, which may be production too
+    by_default = in_production or without_stage or list(walks)
+    # One name may mean several clusters, as `prod` does `prod-east` and `prod-west`.
+    shown = environments.list_meant(chosen, walks) or by_default
+
+    applications = by_environment.get(chosen) or environments.common({name: by_environment[name] for name in shown})
     left_out = []
-    if "" in walks:
-        chosen = settings.environment or ""
-        by_name = environments.group_by_stage(walks[""].applications)
-        versions = environments.versions(by_name, environments.without_stage)
-        others = set(chain.from_iterable(by_name[name] for name in by_name if chosen and name != chosen))
-        applications = [application for application in walks[""].applications if application not in others]
-    else:
-        chosen = settings.environment or production(walks)
-        by_name = {name: list(walk.applications) for name, walk in walks.items()}
-        versions = environments.versions(by_name, str)
-        in_production = [name for name in walks if stage(name) == PRODUCTION]
-        without_stage = [name for name in walks if stage(name) is None]
-        by_default = in_production or without_stage or shown
-        shown = environments.list_meant(chosen, walks) or by_default
-        applications = by_name.get(chosen) or environments.common({name: by_name[name] for name in shown})
-        if not applications:
-            applications = environments.common(by_name)
-        elif not chosen:
-            left_out = [name for name in without_stage if name not in shown and by_name[name]]
+    if not applications:  # rather those of all environments than an empty site
+        applications = environments.common(by_environment)
+    elif not chosen:
+        left_out = [name for name in without_stage if name not in shown and by_environment[name]]
+    compared = _list_compared(by_environment, chosen, settings)
+    clusters = _divide_by_cluster(applications, {name: walks[name] for name in shown})
+    cluster_names = shown if len(clusters) > 1 else []
+    return _Choice(chosen, clusters, cluster_names, compared, versions, [walks[name] for name in shown], left_out)
+
+
+def _choose_stage(walk: Walk, settings: GitopsSettings) -> _Choice:
+    """Choose among stages that share their roots, like `shop-dev` and `shop-prod`. By default, all are shown."""
+    chosen = settings.environment or ""
+    by_stage = environments.group_by_stage(walk.applications)
+    versions = environments.versions(by_stage, environments.without_stage)
+    of_other_stages = set(chain.from_iterable(by_stage[name] for name in by_stage if chosen and name != chosen))
+    applications = [application for application in walk.applications if application not in of_other_stages]
+    compared = _list_compared(by_stage, chosen, settings)
+    return _Choice(chosen, [applications], names=[], compared=compared, versions=versions, walks=[walk], left_out=[])
+
+
+def _list_compared(existing: Collection[str], chosen: str, settings: GitopsSettings) -> tuple[str, ...]:
+    """Return the environments whose versions are compared; raise SourceError if an option names an unknown one."""
     for name in (*settings.environments, chosen):
-        if name and not environments.list_meant(name, by_name):
-            known = f"It has {', '.join(by_name)}" if by_name else "It has only one"
+        if name and not environments.list_meant(name, existing):
+            known = f"It has {', '.join(existing)}" if existing else "It has only one"
             raise SourceError(f"gitops: unknown environment {name!r}. {known}", NOT_THERE)
-    compared = tuple(chain.from_iterable(environments.list_meant(name, by_name) for name in settings.environments))
-    shown_walks = [walks[name] for name in shown]
-    if len(shown) == 1 or not any(walk.applications for walk in shown_walks):
-        clusters = [applications]
-    elif len(set(map(stage, shown))) == 1:
-        clusters = [list(walk.applications) for walk in shown_walks]
-    else:
-        clusters = [environments.select(applications, walk.applications) for walk in shown_walks]
-    names = shown if len(clusters) > 1 else []
-    return _Choice(chosen, clusters, names, compared or tuple(by_name), versions, shown_walks, left_out)
+    asked_for = tuple(chain.from_iterable(environments.list_meant(name, existing) for name in settings.environments))
+    return asked_for or tuple(existing)
+
+
+def _divide_by_cluster(merged: list[DeclaredApplication], shown: dict[str, Walk]) -> list[list[DeclaredApplication]]:
+    """Return each shown cluster's applications: its own if all clusters are of one stage, else its part of `merged`."""
+    if len(shown) == 1 or not any(walk.applications for walk in shown.values()):
+        return [merged]
+    if len(set(map(stage, shown))) == 1:
+        return [list(walk.applications) for walk in shown.values()]
+    return [environments.select(merged, walk.applications) for walk in shown.values()]
 
 
 def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Walk]) -> tuple[WaveStep, ...]:

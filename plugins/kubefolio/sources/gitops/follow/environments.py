@@ -178,21 +178,31 @@ def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Buil
 
     For `values-{{ .Values.env }}.yaml` with a file for `dev` and for `prod`, that's `{"env": {"dev", "prod"}}`.
     """
-    own = repo.value(posixpath.join(folder, "values.yaml"))
+    chart_values = repo.value(posixpath.join(folder, "values.yaml"))
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
-    current = {key: dotted(own, key) for key in sorted(set(PARAMETER.findall(templates)))}
-    marks = {key: f"__{key}__" for key, value in current.items() if value is None or isinstance(value, str)}
-    marked = set_values([{"name": key, "value": mark} for key, mark in marks.items()])
-    built = _try_values(repo, folder, [marked], render)
-    named = {path for obj in built.objects for source in sources_of(obj) for path in files_of(source)}
+    # Sorted, since a value and its field overwrite each other, and each run must give the same result.
+    defaults = {key: dotted(chart_values, key) for key in sorted(set(PARAMETER.findall(templates)))}
+    # Render with a mark like `__env__` for each text, to see which ones end up in the Applications' paths.
+    marks = {key: f"__{key}__" for key, value in defaults.items() if value is None or isinstance(value, str)}
+    marked_values = set_values([{"name": key, "value": mark} for key, mark in marks.items()])
+    built = _try_values(repo, folder, [marked_values], render)
+    source_paths = {path for obj in built.objects for source in sources_of(obj) for path in files_of(source)}
     choices: dict[str, set[str]] = {}
     for key, mark in marks.items():
-        patterns = [re.escape(path).replace(re.escape(mark), "([^/]+)", 1) for path in named if mark in path != mark]
-        known = [*repo.tree.files, *repo.tree.folders] if patterns else []
-        names = {match[1] for pattern in patterns for path in known if (match := re.fullmatch(pattern, path))}
-        names = {name for name in names if not current[key] or stage(name) is not None}
-        choices |= {key: names} if len(names) > 1 else {}
+        names = _find_substitutes(repo, source_paths, mark)
+        if defaults[key]:  # nobody has to set this value, so only names of stages count
+            names = {name for name in names if stage(name) is not None}
+        if len(names) > 1:
+            choices[key] = names
     return choices
+
+
+def _find_substitutes(repo: Repo, paths: Iterable[str], mark: str) -> set[str]:
+    """Return the names that, in place of `mark`, turn one of the paths into a file or folder of the repository."""
+    marked = [path for path in paths if mark in path and path != mark]  # a bare mark would match every top folder
+    patterns = [re.escape(path).replace(re.escape(mark), "([^/]+)", 1) for path in marked]
+    existing = [*repo.tree.files, *repo.tree.folders] if patterns else []
+    return {match[1] for pattern in patterns for path in existing if (match := re.fullmatch(pattern, path))}
 
 
 def files_of(source: Body) -> list[str]:

@@ -126,6 +126,26 @@ class Reach(NamedTuple):
     paths: set[str]
 
 
+class _Candidates(NamedTuple):
+    """The Argo CD and Flux objects that may be roots."""
+
+    manifests: list[Obj]
+    synced: list[Obj]
+    """Those of `manifests` that no file has, since Flux Operator creates them."""
+    from_charts: list[Start]
+
+    @property
+    def objects(self) -> list[Obj]:
+        return [*self.manifests, *(start.obj for start in self.from_charts)]
+
+    def without_demos(self) -> "_Candidates":
+        return _Candidates(
+            [obj for obj in self.manifests if not is_trial_path(obj.file)],
+            [obj for obj in self.synced if not is_trial_path(obj.file)],
+            [start for start in self.from_charts if not is_trial_path(start.obj.file)],
+        )
+
+
 def is_complete(obj: Obj) -> bool:
     """Return whether an Argo CD or Flux object can be applied: it has a source, and no placeholder like `<name>`."""
     unfilled = any(
@@ -172,6 +192,15 @@ def _find_cluster_folder(path: str) -> str:
 def _read_values_file(file: str, values: Body) -> Build:
     chart = "argo-cd" if "server" in values else "argocd-apps"
     return Build(embedded_objects(chart, [values], file, 1))
+
+
+def _find_child_folders(by_folder: dict[str, list[Start]]) -> set[str | None]:
+    """Return the folders that another folder's Applications deploy, unless the two deploy each other."""
+    deploys: set[tuple[str, str | None]] = set()
+    for folder, starts in by_folder.items():
+        for start in starts:
+            deploys.update((folder, join("", string(source.get("path")))) for source in sources_of(start.obj))
+    return {child for parent, child in deploys if child != parent and (child, parent) not in deploys}
 
 
 class Roots:
@@ -244,47 +273,65 @@ class Roots:
 
     def find(self) -> list[Start]:
         """Return the Argo CD and Flux objects in the whole repository that must have been applied by hand."""
-        entries = {match[0] for obj in self.written if (match := CATALOGUE.match(obj.file))}
-        catalogue = tuple(entries) if len(entries) > 1 else ()  # with one entry, it's an application of that name
-        starts = [obj for obj in self.written if not is_retired_path(obj.file) and not obj.file.startswith(catalogue)]
-        applied = {self.delivery.flux.folder(obj) for obj in starts if obj.kind == "Kustomization"}
+        manifests = self._list_outside_archives()
+        applied_folders = {self.delivery.flux.folder(obj) for obj in manifests if obj.kind == "Kustomization"}
+        # Flux Operator creates its root Kustomization in the cluster, so `file` is the folder that it syncs.
         of_operator = list_synced(self.repo, self.delivery.kustomize)
-        synced = [obj for obj in of_operator if obj.file not in applied]
-        starts += synced
-        charts = self.chart_roots()
-        dumps = _find_dumps(starts, [start.obj for start in charts])
-        starts = [obj for obj in starts if not (obj.file in dumps and _is_exported(obj))]
-        if not starts and not charts:
-            charts = self._find_in_values_files()
-        if not all(is_trial_path(obj.file) for obj in (*starts, *(start.obj for start in charts))):
-            starts = [obj for obj in starts if not is_trial_path(obj.file)]
-            synced = [obj for obj in synced if not is_trial_path(obj.file)]
-            charts = [start for start in charts if not is_trial_path(start.obj.file)]
-        if any(map(self._may_apply_own_folder, starts)):
-            starts = [obj for obj in starts if obj.kind != "HelmRelease"]
-        candidates: dict[Place, list[Obj]] = {}
-        for obj in (*starts, *(start.obj for start in charts)):
-            candidates.setdefault(obj.place, []).append(obj)
-        self.reaches = {place: self.reach(objects) for place, objects in candidates.items()}
-        tops = self.topmost([objects[-1] for objects in candidates.values()])
-        flux = {obj.place for obj in tops if obj.kind == "Kustomization"}
-        self.bootstraps = {place for place in flux if place in self.reaches[place].places}
-        self.bootstraps |= {obj.place for obj in synced}
-        folders = (self.delivery.flux.folder(obj) for obj in tops if obj.place in self.bootstraps)
-        self._bootstrapped_clusters = {_find_cluster_folder(folder or "") for folder in folders}
-        for obj in tops:
-            if obj.place in self.bootstraps:
-                self._awaited.update(string(item.get("name")) for item in mappings(obj.spec.get("dependsOn")))
+        candidates = self._list_candidates(manifests, [obj for obj in of_operator if obj.file not in applied_folders])
+
+        # A root is a candidate that no other deploys, and that isn't retired, as by being commented out.
+        by_place: dict[Place, list[Obj]] = {}
+        for obj in candidates.objects:
+            by_place.setdefault(obj.place, []).append(obj)
+        self.reaches = {place: self.reach(objects) for place, objects in by_place.items()}
+        tops = self.topmost([objects[-1] for objects in by_place.values()])
+        self._note_bootstraps(tops, candidates.synced)
         readers = self.readers(tops)
-        kept = [obj.place for obj in tops if obj in synced or not self.is_left_out(obj, readers)]
-        from_charts = {start.obj.place for start in charts}
-        by_hand = (self.as_applied(place, candidates[place]) for place in kept if place not in from_charts)
-        unapplied = self._find_unapplied_syncs(tops, kept)
+        root_places = [obj.place for obj in tops if obj in candidates.synced or not self.is_left_out(obj, readers)]
+
+        of_other_clusters = self._find_unapplied_syncs(tops, root_places)
+        in_charts = {start.obj.place for start in candidates.from_charts}
+        by_hand = (self.as_applied(place, by_place[place]) for place in root_places if place not in in_charts)
         return [
             *chain.from_iterable(by_hand),
-            *(start for start in charts if start.obj.place in kept),
-            *(Start(obj, obj.file) for obj in of_operator if obj.file in unapplied),
+            *(start for start in candidates.from_charts if start.obj.place in root_places),
+            *(Start(obj, obj.file) for obj in of_operator if obj.file in of_other_clusters),
         ]
+
+    def _list_outside_archives(self) -> list[Obj]:
+        """Return the Argo CD and Flux objects that are neither in a retired folder nor in a catalogue to pick from."""
+        entries = {match[0] for obj in self.written if (match := CATALOGUE.match(obj.file))}
+        catalogue = tuple(entries) if len(entries) > 1 else ()  # with one entry, it's an application of that name
+        return [obj for obj in self.written if not is_retired_path(obj.file) and not obj.file.startswith(catalogue)]
+
+    def _list_candidates(self, in_files: list[Obj], synced: list[Obj]) -> _Candidates:
+        """Return what may have been applied by hand, among these objects and those that local charts render."""
+        manifests = in_files + synced
+        from_charts = self.chart_roots()
+        # The output of `kubectl get` records what a cluster once had, and nobody applies it.
+        dumps = _find_dumps(manifests, [start.obj for start in from_charts])
+        manifests = [obj for obj in manifests if not (obj.file in dumps and _is_exported(obj))]
+        if not manifests and not from_charts:
+            from_charts = self._find_in_values_files()
+        candidates = _Candidates(manifests, synced, from_charts)
+        # Demos and experiments only count in a repository that has nothing else.
+        if not all(is_trial_path(obj.file) for obj in candidates.objects):
+            candidates = candidates.without_demos()
+        # Where Kustomizations apply this repository, a HelmRelease is only deployed through one of them.
+        if any(map(self._may_apply_own_folder, candidates.manifests)):
+            return candidates._replace(manifests=[obj for obj in candidates.manifests if obj.kind != "HelmRelease"])
+        return candidates
+
+    def _note_bootstraps(self, tops: list[Obj], synced: list[Obj]) -> None:
+        """Note the Kustomizations that Flux starts from, their clusters, and what they depend on."""
+        kustomizations = {obj.place for obj in tops if obj.kind == "Kustomization"}
+        # The Kustomization that `flux bootstrap` commits applies its own file.
+        self.bootstraps = {place for place in kustomizations if place in self.reaches[place].places}
+        self.bootstraps |= {obj.place for obj in synced}
+        bootstraps = [obj for obj in tops if obj.place in self.bootstraps]
+        self._bootstrapped_clusters = {_find_cluster_folder(self.delivery.flux.folder(obj) or "") for obj in bootstraps}
+        for obj in bootstraps:
+            self._awaited.update(string(item.get("name")) for item in mappings(obj.spec.get("dependsOn")))
 
     def _find_unapplied_syncs(self, tops: list[Obj], kept: list[Place]) -> set[str | None]:
         """Return the folders that a FluxInstance syncs but no root in `kept` applies; each is another cluster's."""
@@ -434,25 +481,26 @@ class Roots:
     def chart_roots(self) -> list[Start]:
         """Return the Argo CD and Flux objects rendered from charts that nothing deploys, so were installed by hand."""
         charts = [folder for folder in sorted(self.repo.charts) if self._may_declare_applications(folder)]
-        names = {*_ARGO_CHARTS, *map(posixpath.basename, charts)}
-        inflating = [folder for folder in sorted(self.repo.tree.folders) if self._inflates(folder, names)]
+        chart_names = {*_ARGO_CHARTS, *map(posixpath.basename, charts)}
+        # A kustomization inflates a chart by listing it under `helmCharts`.
+        inflating = [folder for folder in sorted(self.repo.tree.folders) if self._inflates(folder, chart_names)]
         if not charts and not inflating:
             return []
-        used = self.reach(obj for obj in self.written if not is_retired_path(obj.file)).paths
+        deployed = self.reach(obj for obj in self.written if not is_retired_path(obj.file)).paths
         self.delivery.forget()  # that walk mixed the sources of all clusters
-        of_kustomizations = {path for folder in inflating for path in self.delivery.kustomize.build(folder).paths}
-        by_folder = {folder: self.installed(folder) for folder in charts if folder not in used | of_kustomizations}
-        for folder in sorted(set(inflating) - used):
-            objects = deliveries(self.delivery.kustomize.build(folder).objects)
-            places = [self.repo.kustomization(folder) or folder, *charts]
-            inflated = [obj for obj in objects if any(is_within(obj.file, place) for place in places)]
-            by_folder[folder] = self._start(inflated, folder)
-        named: set[tuple[str, str | None]] = set()
-        for folder, starts in by_folder.items():
-            for start in starts:
-                named.update((folder, join("", string(source.get("path")))) for source in sources_of(start.obj))
-        inner = {path for folder, path in named if path != folder and (path, folder) not in named}
-        return list(chain.from_iterable(starts for folder, starts in by_folder.items() if folder not in inner))
+        inflated = {path for folder in inflating for path in self.delivery.kustomize.build(folder).paths}
+        by_folder = {folder: self.installed(folder) for folder in charts if folder not in deployed | inflated}
+        for folder in sorted(set(inflating) - deployed):
+            by_folder[folder] = self._start(self._list_inflated(folder, charts), folder)
+        # One app-of-apps chart may deploy another, which then wasn't installed by hand.
+        children = _find_child_folders(by_folder)
+        return list(chain.from_iterable(starts for folder, starts in by_folder.items() if folder not in children))
+
+    def _list_inflated(self, folder: str, charts: list[str]) -> list[Obj]:
+        """Return the Argo CD and Flux objects that come from a kustomization's `helmCharts`, not its `resources`."""
+        objects = deliveries(self.delivery.kustomize.build(folder).objects)
+        origins = [self.repo.kustomization(folder) or folder, *charts]
+        return [obj for obj in objects if any(is_within(obj.file, origin) for origin in origins)]
 
     def _may_declare_applications(self, chart: str) -> bool:
         is_part = any(chart.startswith(f"{other}/charts/") for other in self.repo.charts)
