@@ -104,22 +104,31 @@ def cut(body: dict[str, Plain]) -> dict[str, Plain]:
     """Remove secrets, encrypted values and long texts from a document."""
     kind = body.get("kind")
     if kind in ("Secret", "SealedSecret", "CustomResourceDefinition"):
-        spec = body["spec"] if kind == "SealedSecret" and isinstance(body.get("spec"), dict) else {}
-        kept: dict[str, Plain] = {key: body[key] for key in ("apiVersion", "kind", "metadata") if key in body}
-        if isinstance(body.get("metadata"), dict):
-            kept["metadata"] = mask(body["metadata"], {})
-        if kind == "Secret" and is_encrypted(body):  # SOPS leaves the keys readable
-            sections = (body.get("data"), body.get("stringData"))
-            kept["keys"] = {key: "" for section in sections if isinstance(section, dict) for key in section}
-        return kept | ({"spec": {"template": spec["template"]}} if "template" in spec else {})
+        return _without_contents(body)
     if kind == "ConfigMap":
         data = body["data"] if isinstance(body.get("data"), dict) else {}
+        # Long texts such as dashboards aren't needed, but a HelmRelease may take its values from `values.yaml`.
         too_long = {key: "" for key, value in data.items() if _is_too_long(value) and "values" not in key}
         body = body | {"data": data | too_long}
     if is_encrypted(body):
         body = {key: value for key, value in body.items() if key != "sops"}
     masked: dict[str, Plain] = mask(body, {})
     return masked
+
+
+def _without_contents(body: dict[str, Plain]) -> dict[str, Plain]:
+    """Return what identifies a Secret, a SealedSecret or a CRD, without its data or schema."""
+    kept: dict[str, Plain] = {key: body[key] for key in ("apiVersion", "kind", "metadata") if key in body}
+    if isinstance(body.get("metadata"), dict):  # an exported Secret repeats its values in an annotation
+        kept["metadata"] = mask(body["metadata"], {})
+    if body["kind"] == "Secret" and is_encrypted(body):
+        # SOPS leaves the keys readable, and they tell which of Flux's variables the Secret sets.
+        sections = (body.get("data"), body.get("stringData"))
+        kept["keys"] = {key: "" for section in sections if isinstance(section, dict) for key in section}
+    spec = body.get("spec")
+    if body["kind"] == "SealedSecret" and isinstance(spec, dict) and "template" in spec:
+        kept["spec"] = {"template": spec["template"]}  # it has the metadata of the unsealed Secret
+    return kept
 
 
 def mask(value: Plain, seen: dict[int, Plain]) -> Plain:

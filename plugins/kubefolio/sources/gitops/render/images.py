@@ -115,17 +115,28 @@ def _with_filled_tag(section: Body, root: Body) -> Body:
 
 
 def _read_section(section: Body, path: tuple[str, ...]) -> ValueImage | None:
+    """Return the image that the section of Helm values at `path` sets; None if it sets neither a name nor a tag."""
     is_about_image = bool(path) and path[-1].lower().endswith("image")
     has_image_key = "repository" in section or "image" in section or "imageTag" in section
     if not (is_about_image or has_image_key):
         return None
-    parts = [string(section.get("repository")), string(section.get("image"))]
-    if is_about_image:
-        parts = [parts[0] or string(section.get("repo")), parts[1] or string(section.get("name"))]
-    written = "/".join(filter(None, parts))
-    names_image_or_tag = written or is_about_image or "imageTag" in section
-    if "://" in written or not names_image_or_tag:
+    repository = string(section.get("repository"))
+    name = string(section.get("image"))
+    if is_about_image:  # outside of a section like `image` or `initImage`, these keys may mean anything
+        repository = repository or string(section.get("repo"))
+        name = name or string(section.get("name"))
+    written = "/".join(filter(None, (repository, name)))
+    if "://" in written:  # a URL, as of a Git or Helm repository
         return None
+    may_be_bare_tag = is_about_image or "imageTag" in section  # the chart's defaults then have the name
+    if not written and not may_be_bare_tag:
+        return None
+    image = _complete_image(written, section, path)
+    return image if image.name or image.tag else None
+
+
+def _complete_image(written: str, section: Body, path: tuple[str, ...]) -> ValueImage:
+    """Return an image with its section's tag, digest and registry. An invalid part, like a template, is left empty."""
     name, tag, digest = split_image(written)
     if own_tag := string(section.get("tag") or section.get("imageTag")):
         tag, _, digest = own_tag.partition("@")
@@ -133,13 +144,12 @@ def _read_section(section: Body, path: tuple[str, ...]) -> ValueImage | None:
     registry = string(section.get("registry"))
     if name and registry and not name.startswith(f"{registry}/"):
         name = f"{registry}/{name}"
-    image = ValueImage(
+    return ValueImage(
         path,
         name if is_reference(name) else "",
         tag if TAG.fullmatch(tag) else "",
         digest if DIGEST.fullmatch(digest) else "",
     )
-    return image if image.name or image.tag else None
 
 
 def compose(values: Body) -> str:
