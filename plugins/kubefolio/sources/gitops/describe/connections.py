@@ -268,27 +268,37 @@ class _Directory:
         return self._classes.index_storage()
 
     def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
+        """Yield what an application depends on: its routes' gateways and sign-in, and what its settings name."""
+        target = _as_target(application)
+        # An address counts for its user, not its declarer: Grafana calls a data source from whichever folder.
         mentions = [mention for mention in application.mentions if not (mention.middleware or mention.caller)]
-        mentions += self._mentions[_as_target(application)]
-        for route in self._routes[_as_target(application)]:
+        mentions += self._mentions[target]
+        for route in self._routes[target]:
             for candidates in self._classes.list_entrances(route):
                 yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
-            for class_name in self._classes.list_unserved(route, _as_target(application)):
+            for class_name in self._classes.list_unserved(route, target):  # no application in Git serves this class
                 yield Connection(text(""), text(class_name), "gateway")
-            hosts = [host for _, served in route.list_served() for host in served] or route.hosts
-            for host in hosts:
-                if host in self._sign_in_by_host and len(self._names_by_host[host]) <= 1:
-                    mentions.append(Mention("guard", "", "", software=self._sign_in_by_host[host]))
-            guards = [*self._policies.list_inherited(route), *hosts]
-            for rule in route.rules:
-                guards += self._follow(rule.middlewares)
-            mentions += [mention for name in guards for mention in self._look_up(name, application)]
+            mentions += self._list_guards(route, application)
         mentions += [call for mention in mentions for call in self._list_middleware_calls(mention, application)]
+        # Tailscale's operator exposes a Service without any route.
         if any(service.on_tailnet for service in (application.network or DeclaredNetwork()).services):
             operators = self._classes.list_tailscale_operators()
             yield from _choose(self._keep_nearest(operators, application), "gateway", application)
         for mention in mentions:
             yield from _choose(self._find(mention, application), mention.rule, application)
+
+    def _list_guards(self, route: Route, user: DeclaredApplication) -> Iterator[Mention]:
+        """Yield what checks a route's requests: a sign-in proxy on its host, and what policies and middlewares call."""
+        hosts = [host for _, served in route.list_served() for host in served] or route.hosts
+        for host in hosts:
+            # If applications share a host, a path to a sign-in proxy doesn't tell which of them it guards.
+            if host in self._sign_in_by_host and len(self._names_by_host[host]) <= 1:
+                yield Mention("guard", "", "", software=self._sign_in_by_host[host])
+        guard_names = [*self._policies.list_inherited(route), *hosts]
+        for rule in route.rules:
+            guard_names += self._follow(rule.middlewares)
+        for name in guard_names:
+            yield from self._look_up(name, user)
 
     def _follow(self, references: Sequence[str]) -> Iterator[str]:
         """Yield the names in `_definitions` of some middlewares and of those in their chains."""

@@ -81,18 +81,27 @@ def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container
     for name in names:
         if same := [container for container in containers if is_same_name(parse_image(container.image).name, name)]:
             return _prefer_main_place(same, names)
+    # Known software may publish its image under another name, which the catalogue lists.
     upstream = list_upstream_images(names[0])
     if listed := [container for container in containers if is_image_of(container.image, *upstream)]:
         return _prefer_main_place(listed, names)
-    own = [container for container in containers if not is_companion(parse_image(container.image).name, *names)]
-    if not own:  # a database may be called anything
-        own = [container for container in containers if is_among(container.workload, (*names, "main"))]
-    if not own and (is_store(names[0]) or not is_product(names[0], ())):
-        own = [container for container in containers if is_store(parse_image(container.image).name)]
-        if len({container.image for container in containers}) == 1:
-            own = containers  # there's nothing else that it could help
-    similar = [container for container in own if is_similar_image(container.image, names)]
-    return _without_additions([container for container in _prefer_main_place(similar or own, names) if container.image])
+    candidates = _without_companions(containers, names)
+    similar = [container for container in candidates if is_similar_image(container.image, names)]
+    preferred = _prefer_main_place(similar or candidates, names)
+    return _without_additions([container for container in preferred if container.image])
+
+
+def _without_companions(containers: list[Container], names: Sequence[str]) -> list[Container]:
+    """Drop helpers such as databases and exporters. If all are helpers, keep those that may be the application."""
+    if own := [container for container in containers if not is_companion(parse_image(container.image).name, *names)]:
+        return own
+    if in_main_workload := [container for container in containers if is_among(container.workload, (*names, "main"))]:
+        return in_main_workload  # a database may be called anything
+    if not is_store(names[0]) and is_product(names[0], ()):
+        return []  # none of these is the product that the application is named after
+    if len({container.image for container in containers}) == 1:
+        return containers  # there's nothing else that it could help
+    return [container for container in containers if is_store(parse_image(container.image).name)]
 
 
 def _without_additions(containers: list[Container]) -> list[Container]:

@@ -8,7 +8,9 @@ from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.links import find_links
+from kubefolio.facts.network import Route
 from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource
+from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import dotted, mapping, mappings, nested, string, text
@@ -53,18 +55,26 @@ _KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notificati
 
 def find_home(build: Build, destination: str) -> str:
     """Return the namespace that an application really uses, if its manifests override `destination`; else ""."""
-    of_charts = [chart.namespace for chart in build.unrendered if chart.namespace == destination]
+    namespaces = _count_namespaces(build, destination)
+    if not namespaces:  # no object names one, so go by the Namespaces that it creates
+        namespaces = Counter(obj.name for obj in build.objects if obj.kind == "Namespace")
+    elif destination and any(obj.kind in WORKLOADS and not obj.namespace for obj in build.objects):
+        return ""  # a workload without a namespace runs in the destination
+    if not namespaces or destination in namespaces:
+        return ""
+    is_ambiguous = not destination and len(namespaces) > 1
+    return "" if is_ambiguous else namespaces.most_common(1)[0][0]
+
+
+def _count_namespaces(build: Build, destination: str) -> Counter[str]:
+    """Return how many of an application's objects and charts are in each namespace."""
     has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
-    placed = (obj for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))
-    namespace_counts = Counter(filter(None, (*(obj.namespace for obj in placed), *build.places, *of_charts)))
     of_releases = Counter(filter(None, (chart.namespace or destination for chart in build.unrendered if chart.release)))
     if of_releases and not has_workloads:  # all its pods are the charts'
-        namespace_counts = of_releases
-    if destination and namespace_counts and any(obj.kind in WORKLOADS and not obj.namespace for obj in build.objects):
-        return ""  # it runs in the destination
-    namespace_counts = namespace_counts or Counter(obj.name for obj in build.objects if obj.kind == "Namespace")
-    is_clear = destination not in namespace_counts and (destination or len(namespace_counts) == 1)
-    return namespace_counts.most_common(1)[0][0] if namespace_counts and is_clear else ""
+        return of_releases
+    of_manifests = (obj.namespace for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))
+    of_charts = (chart.namespace for chart in build.unrendered if chart.namespace == destination)
+    return Counter(filter(None, (*of_manifests, *build.places, *of_charts)))
 
 
 def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
@@ -87,39 +97,36 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
 
 
 def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[SettingsUse]]:
+    """Return the application that `obj` deploys as `build`, and its uses of ConfigMaps and Secrets.
+
+    `specific` has the fields that Argo CD and Flux spell differently. The result is cached by the arguments.
+    """
     spec = obj.spec
     is_rendered = not (build.unrendered or build.unknown)
     written_images = of_objects(build.objects)
     has_unrendered_chart = any(chart.release for chart in build.unrendered)
     place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
     details = read_rendered(build, place)
+
+    # From here on, the build also has objects that are guessed from the values of database charts.
     build = expand_database_charts(build)
     images = of_build(build)
     installed = with_remote_sources(build, specific["sources"])
     main = confirm_guessed_tag(obj.name, find_main_images(obj.name, installed), installed)
     in_custom_resources = {read_image(name_written_image(item)) for item in build.objects}
     images.update(image for image in main.images if image and image in in_custom_resources)
-    variables = flux.UNKNOWN.findall(str([obj.name, spec.get("destination"), spec.get("targetNamespace")]))
-    said = [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
+
     runs_in = find_home(build, place.namespace)
     home = place._replace(namespace=runs_in or place.namespace)
-    routes = written_routes = network.routes(build.objects, (), place)
-    claims = rendered = volumes.claims(build.objects, (), place)
-    written = {(claim.namespace, claim.name) for claim in claims}
-    for chart in build.unrendered:
-        extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
-        routes += network.routes(extra, [read_route_values(chart)], place.of_chart(chart))
-        of_chart = place.of_chart(chart)._replace(name=chart.full_name)
-        asked_for = volumes.claims(extra, [chart.values], of_chart, chart.name, chart.version)
-        if not chart.alias and any(local.name == chart.name for local in build.local_charts):  # partly rendered
-            asked_for = tuple(volumes.list_unrendered(asked_for, rendered))
-        claims += tuple(claim for claim in asked_for if (claim.namespace, claim.name) not in written)
-    guessed = {hop(route.kind, route) for route in routes} - {hop(route.kind, route) for route in written_routes}
+    written_routes = network.routes(build.objects, (), place)
+    written_claims = volumes.claims(build.objects, (), place)
+    guessed_routes, guessed_claims = _guess_from_values(obj, build, place, written_claims)
+    claims = written_claims + guessed_claims
+    guessed_hops = {hop(route.kind, route) for route in guessed_routes}
+    guessed_hops -= {hop(route.kind, route) for route in written_routes}
     declared_network = read_network(build.objects, build.values, place, build.unrendered)
-    routes = follow_interceptor(routes, build.objects, place)
-    mounts = volumes.list_mounts((item for item in build.objects if not item.is_delivery), build.unrendered)
-    makers = (item for item in build.objects if item.kind != "PersistentVolumeClaim")
-    mounts.update(claim.name for claim in volumes.claims(makers, (), place))
+    routes = follow_interceptor(written_routes + guessed_routes, build.objects, place)
+    mounts = _name_mounted_claims(build, place)
     destination = name_destination(obj)
     own_objects = (obj, *(item for item in build.objects if not item.is_delivery))
     application = DeclaredApplication(
@@ -147,10 +154,10 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         links=tuple(sorted({link for item in own_objects for link in find_links(item.annotations)})),
         tunnel=network.tunnel(images, build.objects, build.values, place),
         network=msgspec.structs.replace(
-            declared_network, guessed=(*declared_network.guessed, *sorted(guessed, key=str))
+            declared_network, guessed=(*declared_network.guessed, *sorted(guessed_hops, key=str))
         ),
         sync_wave=parse_wave(string(obj.annotations.get(WAVE))),
-        unknown=tuple(map(Untrusted, dict.fromkeys([*build.unknown, *said]))),
+        unknown=tuple(map(Untrusted, dict.fromkeys([*build.unknown, *_describe_unset_variables(obj)]))),
         file=Untrusted(obj.file),
         line=obj.line,
         automated=_is_automated(obj),
@@ -162,6 +169,41 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         **specific,
     )
     return application, list(list_settings_uses(build, home))
+
+
+def _guess_from_values(
+    obj: Obj, build: Build, place: network.Place, written_claims: tuple[VolumeClaim, ...]
+) -> tuple[tuple[Route, ...], tuple[VolumeClaim, ...]]:
+    """Return the routes and the further PVCs that the values of unrendered charts ask for."""
+    routes: list[Route] = []
+    claims: list[VolumeClaim] = []
+    written_names = {(claim.namespace, claim.name) for claim in written_claims}
+    for chart in build.unrendered:
+        release = place.of_chart(chart)
+        # Values like `extraObjects` hold whole manifests.
+        extra = [obj.with_body(section) for section in nested(chart.values) if is_object(section)]
+        routes += network.routes(extra, [read_route_values(chart)], release)
+        claim_owner = release._replace(name=chart.full_name)
+        asked_for = volumes.claims(extra, [chart.values], claim_owner, chart.name, chart.version)
+        is_partly_rendered = not chart.alias and any(local.name == chart.name for local in build.local_charts)
+        if is_partly_rendered:
+            asked_for = tuple(volumes.list_unrendered(asked_for, written_claims))
+        claims += (claim for claim in asked_for if (claim.namespace, claim.name) not in written_names)
+    return tuple(routes), tuple(claims)
+
+
+def _name_mounted_claims(build: Build, place: network.Place) -> set[str]:
+    """Return the PVCs that an application mounts by name, or that its objects create, as a StatefulSet does."""
+    names = volumes.list_mounts((obj for obj in build.objects if not obj.is_delivery), build.unrendered)
+    creators = (obj for obj in build.objects if obj.kind != "PersistentVolumeClaim")
+    names.update(claim.name for claim in volumes.claims(creators, (), place))
+    return names
+
+
+def _describe_unset_variables(obj: Obj) -> list[str]:
+    """Return a message for each of Flux's variables that's left in an object's name or destination."""
+    variables = flux.UNKNOWN.findall(str([obj.name, obj.spec.get("destination"), obj.spec.get("targetNamespace")]))
+    return [f"a variable is set outside of the repository: {name}" for name in sorted({*variables})]
 
 
 def _is_automated(obj: Obj) -> bool:

@@ -52,39 +52,49 @@ def _divide(
 
     Objects that belong with a child release, such as its database, are put into `companions` for that release.
     """
-    beside = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
-    build = dataclasses.replace(node.build, objects=node.build.objects + beside.objects)
-    whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), beside)
-    groups, rest = _recall_groups(node, build, whole, delivery, shared_stores)
+    from_parent = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
+    build = dataclasses.replace(node.build, objects=node.build.objects + from_parent.objects)
+    whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), from_parent)
+    groups, ungrouped = _recall_groups(node, build, whole, delivery, shared_stores)
+    # The group that the Argo CD or Flux object itself stands for. A Kustomization like `apps` has none.
     own = next((group for group in groups if group.is_unit), None)
     if own and whole.role != "app":
         is_plain_workload = len(own.former_names) <= 1 and any(map(is_workload, own.objects))
-        if not is_plain_workload:
+        if not is_plain_workload:  # record why its objects count as one application
             whole = _with_origin(whole, own)
-    others = [group for group in groups if group is not own]
-    if not others:
+    split_off = [group for group in groups if group is not own]
+    if not split_off:
         yield replace(whole, listed=own is not None or _is_application(node, whole))
         return
 
     if own:
-        own.objects += rest
+        own.objects += ungrouped
         kept = declared(dataclasses.replace(node, build=_narrow(build, own)), delivery)
         yield replace(kept, listed=True, paths=whole.paths, former_names=whole.former_names)
     else:
-        step = declared(dataclasses.replace(node, build=Build(rest)), delivery)
+        # It only deploys others, so it isn't listed, but it keeps the routes and PVCs that belong to none of them.
+        rest = declared(dataclasses.replace(node, build=Build(ungrouped)), delivery)
         yield replace(
-            whole, listed=False, routes=step.routes, network=step.network, claims=step.claims, details=step.details
+            whole, listed=False, routes=rest.routes, network=rest.network, claims=rest.claims, details=rest.details
         )
     is_in_one_place = len({group.namespace for group in groups}) == 1 and not node.children
-    for group in others:
+    for group in split_off:
         if group.release:
             companions[delivery.key_of(group.release)] = group
-            continue
-        if whole.role == "app" and "stated" not in group.bonds:
-            group.former_names.clear()  # it has only ever had the name of the whole
-        if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
-            group.former_names.add(whole.name)
-        yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
+        else:
+            _inherit_name(group, whole, is_in_one_place=is_in_one_place)
+            yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
+
+
+def _inherit_name(part: Group, whole: DeclaredApplication, *, is_in_one_place: bool) -> None:
+    """Make the whole's name a former name of a part, if the whole could pass for one application.
+
+    What the owner made private under that name then stays private.
+    """
+    if whole.role == "app" and "stated" not in part.bonds:
+        part.former_names.clear()  # it has only ever had the name of the whole
+    if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
+        part.former_names.add(whole.name)
 
 
 def _is_application(node: Node, unit: DeclaredApplication) -> bool:

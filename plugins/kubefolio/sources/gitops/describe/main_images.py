@@ -74,21 +74,34 @@ def find_main_images(name: str, build: Build) -> MainImages:
         names += list_prefixes(name)[1:]  # `n8n-service` beside a remote base
 
     containers = _list_lasting_containers(name, build)
+    # OLM installs an operator from a Subscription, so Git has at most its version, and no image.
     subscribed = find_subscribed(name, build.objects)
     if subscribed and not own_charts and not _has_similar_image(containers, names):
         return MainImages(tag=Untrusted(subscribed.version))
 
-    for product in _list_products_run_by_others(name, build.objects):
-        containers = [one for one in containers if product in plain(one.image) or is_named_exactly(one, names)]
-    if own_charts or not all(_is_helper(chart, name) for chart in build.unrendered):
+    containers = _without_bystanders(containers, build, names)
+    may_be_unrendered = own_charts or not all(_is_helper(chart, name) for chart in build.unrendered)
+    if may_be_unrendered:  # a container beside the chart is then a helper, unless it has the very name
         containers = [container for container in containers if is_named_exactly(container, names)]
     elif not _has_similar_image(containers, names):
         containers = _prefer_own_jobs(containers, build, names)
-    if is_product(name, ()) and not is_companion(name) and (stores := _list_sole_stores(containers)):
-        if not _may_run_more(name, build):
-            return MainImages(stores)
-        containers = []
+
+    # An application that's named after a product, but runs nothing except a database, is that database.
+    is_named_after_product = is_product(name, ()) and not is_companion(name)
+    if is_named_after_product and (databases := _list_sole_stores(containers)):
+        return _find_in_values(own_charts, names) if _may_run_more(name, build) else MainImages(databases)
     return _choose(containers, names) if containers else _find_in_values(own_charts, names)
+
+
+def _without_bystanders(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
+    """Drop unrelated containers, like a collector, if a custom resource or a release runs the application's product."""
+    for product in _list_products_run_by_others(names[0], build.objects):
+        containers = [
+            container
+            for container in containers
+            if product in plain(container.image) or is_named_exactly(container, names)
+        ]
+    return containers
 
 
 def confirm_guessed_tag(name: str, main: MainImages, build: Build) -> MainImages:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, Rendered
+from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.values import mapping, text
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
@@ -25,30 +26,40 @@ _WITH_SCHEDULES = [tool for tool in INTEGRATIONS if tool.unread_schedules]
 
 
 def read_rendered(build: Build, place: Place) -> Rendered:
-    """Return the objects of a build. The values of a chart that wasn't rendered add none."""
+    """Return a build's manifests as facts, with the file of each. A chart that wasn't rendered is only counted."""
     objects = [obj for obj in build.objects if obj.name and not (obj.is_partial or obj.is_delivery)]
     facts = defaultdict[str, list[Any]](list)
     files = []
-    autoscaled = {
-        text(mapping(obj.spec["scaleTargetRef"]).get("name")) for obj in objects if "scaleTargetRef" in obj.spec
-    }
+    autoscaled = _name_autoscaled(objects)
     for obj in objects:
-        if "argocd.argoproj.io/secret-type" in mapping(obj.metadata.get("labels")):  # its name may be an address
+        # `argocd cluster add` names a Secret after the cluster's address, which must stay out of the facts.
+        if "argocd.argoproj.io/secret-type" in mapping(obj.metadata.get("labels")):
             continue
         namespace = place.of(obj).namespace
         files.append((text(obj.kind), text(namespace), text(obj.name), text(obj.file)))
         if kind := _KINDS.get((obj.group, obj.kind)):
-            with suppress(ValueError):
+            with suppress(ValueError):  # a malformed manifest only keeps its entry in `files`
                 facts[kind.field].append(_parse(kind, obj, namespace, is_autoscaled=obj.name in autoscaled))
-        if obj.kind != "PersistentVolumeClaim":  # such as a StatefulSet, whose claims have known names
-            claims = [claim for claim in volumes.claims([obj], (), place) if not claim.named_by]
+        if obj.kind != "PersistentVolumeClaim":
+            claims = _list_created_claims(obj, place)
             facts["volume_claims"] += claims
             files += [(text("PersistentVolumeClaim"), claim.namespace, claim.name, text(obj.file)) for claim in claims]
-    manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
-    facts["schedules"] = [each for tool in _WITH_SCHEDULES for each in tool.declare_schedules(manifests)]
-    unrendered = sum(not chart.is_definitions for chart in build.unrendered)
+    custom_resources = [to_manifest(obj, place) for obj in objects if "." in obj.group]
+    facts["schedules"] = [schedule for tool in _WITH_SCHEDULES for schedule in tool.declare_schedules(custom_resources)]
+    unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # charts of CRDs don't count
+    # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})
+
+
+def _name_autoscaled(objects: list[Obj]) -> set[str]:
+    """Return the names of the workloads whose replicas an autoscaler sets."""
+    return {text(mapping(obj.spec["scaleTargetRef"]).get("name")) for obj in objects if "scaleTargetRef" in obj.spec}
+
+
+def _list_created_claims(obj: Obj, place: Place) -> list[VolumeClaim]:
+    """Return the PVCs that an object such as a StatefulSet creates, unless their names are only guessed."""
+    return [claim for claim in volumes.claims([obj], (), place) if not claim.named_by]
 
 
 def _parse(kind: Kind, obj: Obj, namespace: str, *, is_autoscaled: bool) -> object:

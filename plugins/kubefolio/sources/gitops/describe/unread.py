@@ -252,32 +252,43 @@ def find_dead_ends(
     repo: Repo, applications: Sequence[DeclaredApplication], sets: Sequence[DeclaredApplicationSet]
 ) -> Iterator[Unread]:
     """Yield where following Argo CD and Flux had to stop, such as at another repository or a live generator."""
+    yield from _find_unread_sources(repo, applications)
+
+    # Git alone doesn't tell which Applications these ApplicationSets generate.
+    undecided = {
+        appset: appset.children for appset in sets if appset.deployed is True and isinstance(appset.children, Missing)
+    }
+    need_clusters = [appset for appset, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
+    yield from _report("clusters", (appset.file for appset in need_clusters))
+    limits = list(_find_limits(repo, applications, sets))
+    yield from limits
+
+    # A generator is only blamed if neither the unknown clusters nor a limit on reading explain the gap.
+    at_limit = {file for limit in limits for file in limit.places}
+    generators = [appset.file for appset in undecided if appset not in need_clusters and appset.file not in at_limit]
+    resource_sets = (problem.file for problem in repo.problems if problem.message.startswith(NO_INPUTS))
+    generators += [file for file in resource_sets if not is_retired_path(file)]
+    yield from _report("generator", generators)
+
+
+def _find_unread_sources(repo: Repo, applications: Sequence[DeclaredApplication]) -> Iterator[Unread]:
+    """Yield the files that may deploy more applications, from another repository or from what wasn't rendered."""
     remote = list(_list_unclaimed_bases(repo, applications))
     of_flux: list[str] = []
     unrendered = list(_list_lacking_resources(repo, applications))
     for application in applications:
-        is_step = application.listed is False and application.role != "app"
-        is_incomplete_step = is_step and any(reason.startswith(HIDING_OBJECTS) for reason in application.unknown)
-        if is_remote(application) and (is_step or OTHER_REPOSITORY in application.unknown):
+        only_deploys_others = application.listed is False and application.role != "app"
+        may_lack_children = only_deploys_others and any(why.startswith(HIDING_OBJECTS) for why in application.unknown)
+        if is_remote(application) and (only_deploys_others or OTHER_REPOSITORY in application.unknown):
             files = of_flux if _lacks_only_flux(application) else remote
             files.append(application.file)
-        elif is_incomplete_step or _is_lost_root(application) or _may_hide_applications(application):
+        elif may_lack_children or _is_lost_root(application) or _may_hide_applications(application):
             unrendered.append(application.file)
     yield from _report("repository", remote)
     yield from _report("repository", of_flux, FLUX_ITSELF)
     unrendered += (problem.file for problem in repo.problems if problem.message == NO_SYNC_PATH)
     unrendered += _list_broken_units(repo, applications)
     yield from _report("unrendered", unrendered)
-    undecided = {item: item.children for item in sets if item.deployed is True and isinstance(item.children, Missing)}
-    of_clusters = [item for item, why in undecided.items() if why.missing.startswith(NEEDS_CLUSTERS)]
-    yield from _report("clusters", (item.file for item in of_clusters))
-    at_limit = list(_find_limits(repo, applications, sets))
-    yield from at_limit
-    limited_files = {file for part in at_limit for file in part.places}
-    generators = [item.file for item in undecided if item not in of_clusters and item.file not in limited_files]
-    resource_sets = (problem.file for problem in repo.problems if problem.message.startswith(NO_INPUTS))
-    generators += [file for file in resource_sets if not is_retired_path(file)]
-    yield from _report("generator", generators)
 
 
 def _find_limits(

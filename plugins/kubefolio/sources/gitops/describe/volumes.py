@@ -370,32 +370,45 @@ def _count_claims(section: Body, inherited: int) -> int:
 def _find_requests(
     section: Body, path: tuple[str, ...], replicas: int, pod: Body, usual_class: str = ""
 ) -> Iterator[_Request]:
+    """Yield the PVCs that the section at `path` of Helm values or a custom resource asks for, at any depth.
+
+    A section inherits `replicas`, the settings of its `pod` and the storage class from those around it.
+    """
     if section.get("type") == "jbod":  # Strimzi's word for several disks
         section = {f"disk{number}": disk for number, disk in enumerate(mappings(section.get("volumes")))}
     is_volume = _is_about_storage(path) or (bool(path) and _looks_like_volume(section))
-    is_other_volume = is_volume and not _makes_claim(section)
+    needs_no_new_claim = is_volume and not _makes_claim(section)  # as with `existingClaim` or `type: emptyDir`
     is_switched_off = path and section.get("enabled") is False
-    if is_other_volume or is_switched_off or is_object(section):
+    if needs_no_new_claim or is_switched_off or is_object(section):  # a manifest among values is read as an object
         return
+
     replicas = _count_claims(section, replicas)
-    is_component = path and not is_volume and path[-1] not in _POD_PARTS
+    is_component = path and not is_volume and path[-1] not in _POD_PARTS  # like `primary`, which has its own pods
     if _read_pods(section) is not None or is_component:
         pod = section
     spec = _read_spec(section)
     if spec["storageClassName"] is None:
         spec["storageClassName"] = usual_class or None
-    if spec["resources"] and is_volume:
+    has_size = bool(spec["resources"])
+    if is_volume and has_size:
         yield _Request(_name_path(path), spec, replicas, path, section, pod)
         return
-    of_parts = (spec["storageClassName"] if is_volume else "", *(dotted(section, key) for key in _GLOBAL_CLASSES))
-    usual_class = next(filter(None, map(string, of_parts)), usual_class)
+
+    own_class = string(spec["storageClassName"]) if is_volume else ""
+    inner_class = own_class or _read_global_class(section) or usual_class
     inner: list[_Request] = []
-    for key, child in _list_children(section):
-        inner += _find_requests(child, (*path, *key), replicas, pod, usual_class)
+    for keys, child in _list_children(section):
+        inner += _find_requests(child, (*path, *keys), replicas, pod, inner_class)
     yield from inner
+    # `persistence: {enabled: true}` gives a PVC of the chart's default size, unless it only groups other volumes.
     is_innermost = path and not inner
     if is_innermost and _asks_without_size(section, path) and not _has_existing_part(section):
         yield _Request(_name_path(path), spec, replicas, path, section, pod)
+
+
+def _read_global_class(values: Body) -> str:
+    """Return the storage class that Helm values set for a chart and all its subcharts; else ""."""
+    return next(filter(None, (string(dotted(values, key)) for key in _GLOBAL_CLASSES)), "")
 
 
 def _looks_like_volume(section: Body) -> bool:

@@ -80,7 +80,35 @@ def list_operator_routes(obj: Obj) -> Iterator[RouteManifest]:
 
 
 def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifest]:
-    """Yield the routes that Helm values define, by `hostnames`, `ingressHost` or a section such as `ingress`."""
+    """Yield the routes that Helm values define at any depth, by `hostnames` or a section such as `ingress`.
+
+    A route that names no host may take `own_host`, as from `global.domain`, or that of a value like `externalUrl`.
+    """
+    yield from _list_direct_routes(values)
+    url_host = _find_own_url_host(values)
+    for key, section in values.items():
+        for entry in mappings(section):  # a list, like `ingresses` or `routes`
+            yield from _routes_in_values(_as_section(key, entry))
+        if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
+            continue
+        is_enabled = section.get("enabled", section.get("create")) is True
+        names_gateway = "parentRefs" in section or (is_enabled and _name_gateway(section))
+        is_gateway_route = _ROUTE_KEY.fullmatch(key) or names_gateway
+        # Some charts call a section `ingress` although it makes an HTTPRoute.
+        is_ingress = _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_gateway_route)
+        if is_ingress:
+            own_services = mapping(values.get("service"))
+            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "", own_services)
+        elif is_enabled and (route := _read_other_section(key, section, own_host)):  # Traefik, Istio or OpenShift
+            yield route
+        elif is_gateway_route and (hosts := _infer_hostnames(section, url_host, is_enabled=is_enabled)):
+            yield from _routes_in_values(section | {"hostnames": hosts})
+        else:
+            yield from _routes_in_values(section, _find_component_host(key, section, own_host))
+
+
+def _list_direct_routes(values: Body) -> Iterator[RouteManifest]:
+    """Yield the routes that a section itself describes: by the Gateway API's fields, or by `ingressHost`."""
     has_only_a_port = values.get("kind") in _PORT_KINDS and mappings(values.get("parentRefs"))
     if sequence(values.get("hostnames")) or has_only_a_port:
         kind = values["kind"] if values.get("kind") in _GATEWAY_KINDS else "HTTPRoute"
@@ -88,28 +116,21 @@ def _routes_in_values(values: Body, own_host: str = "") -> Iterator[RouteManifes
         yield RouteManifest(kind, metadata, _name_gateway(values) | values)
     if host := string(values.get("ingressHost")):
         yield _ingress(values, [host])
-    url_host = _find_own_url_host(values)
-    for key, section in values.items():
-        for entry in mappings(section):
-            yield from _routes_in_values(_as_section(key, entry))
-        if not isinstance(section, dict) or section.get("enabled") is False or is_object(section):
-            continue
-        is_on = section.get("enabled", section.get("create")) is True
-        names_gateway = "parentRefs" in section or (is_on and _name_gateway(section))
-        is_route = _ROUTE_KEY.fullmatch(key) or names_gateway
-        lacks_hostnames = "hostnames" not in section and section.get("kind") not in _PORT_KINDS
-        may_take_url = is_on or "parentRefs" in section
-        hosts = _list_hosts(section) or strings([url_host] if may_take_url else [])
-        if _INGRESS_KEY.fullmatch(key) and not (section.get("hostnames") and is_route):
-            own_services = mapping(values.get("service"))
-            yield from _list_ingresses(section, own_host, url_host if key == "ingress" else "", own_services)
-        elif is_on and (route := _read_other_section(key, section, own_host)):
-            yield route
-        elif is_route and hosts and lacks_hostnames:
-            yield from _routes_in_values(section | {"hostnames": hosts})
-        else:
-            inner_host = _find_own_host(section) if section.keys() & {"ingress", "route"} else ""
-            yield from _routes_in_values(section, inner_host or (own_host if key == "server" else ""))
+
+
+def _infer_hostnames(route: Body, url_host: str, *, is_enabled: bool) -> list[str]:
+    """Return hosts for a Gateway API route that lacks `hostnames`. A TCPRoute or UDPRoute has none."""
+    if "hostnames" in route or route.get("kind") in _PORT_KINDS:
+        return []
+    may_take_url = is_enabled or "parentRefs" in route
+    return _list_hosts(route) or strings([url_host] if may_take_url else [])
+
+
+def _find_component_host(key: str, section: Body, chart_host: str) -> str:
+    """Return the host for the routes of a subchart or a component that name none."""
+    if section.keys() & {"ingress", "route"} and (host := _find_own_host(section)):
+        return host
+    return chart_host if key == "server" else ""  # in Argo CD's chart, `server.ingress` uses `global.domain`
 
 
 def _read_other_section(key: str, section: Body, own_host: str) -> RouteManifest | None:
@@ -217,13 +238,24 @@ def _find_own_url_host(values: Body) -> str:
 def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: Body) -> list[RouteManifest]:
     """Return the routes that a chart's `ingress` values ask for: one Ingress, or several as in `ingress.main`."""
     gateway = mapping(section.get("gatewayAPI"))
-    names = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host or url_host})
-    if names and gateway.get("enabled") is True:  # then Authelia's chart makes an HTTPRoute instead
-        return list(_routes_in_values({"hostnames": names} | gateway))
-    nested = {key: child for key, child in section.items() if key.lower() == "httproute" or _is_attached(child)}
-    if http_routes := list(_routes_in_values(nested)):
-        others = {key: child for key, child in section.items() if key not in nested}
-        return http_routes + _list_ingresses(others, "", "", own_services)
+    hostnames = strings(gateway.get("hostnamesOverride")) or _list_hosts({"host": own_host or url_host})
+    if hostnames and gateway.get("enabled") is True:  # then Authelia's chart makes an HTTPRoute instead
+        return list(_routes_in_values({"hostnames": hostnames} | gateway))
+    for_gateways = {key: child for key, child in section.items() if key.lower() == "httproute" or _is_attached(child)}
+    if http_routes := list(_routes_in_values(for_gateways)):
+        # Beside an HTTPRoute like `ingress.httpRoute`, the chart's general host is no sign of an Ingress too.
+        others = {key: child for key, child in section.items() if key not in for_gateways}
+        return http_routes + _list_ingresses(others, own_host="", url_host="", own_services=own_services)
+    if ingresses := _list_ingresses_with_hosts(section, own_services):
+        return ingresses
+    # Hosts are only guessed for an Ingress that's expressly enabled.
+    if section.get("enabled") is True and (hosts := _infer_hosts(section, own_host, url_host)):
+        return [_ingress(section, hosts)]
+    return []
+
+
+def _list_ingresses_with_hosts(section: Body, own_services: Body) -> list[RouteManifest]:
+    """Return the Ingresses of `ingress` and its children like `ingress.main` that list hosts, and aren't disabled."""
     ingresses: list[RouteManifest] = []
     children = mappings([child for key, child in section.items() if not _SETTINGS_KEY.fullmatch(key)])
     if _is_shared(section):
@@ -232,8 +264,6 @@ def _list_ingresses(section: Body, own_host: str, url_host: str, own_services: B
         hosts = _list_hosts(candidate)
         if hosts and candidate.get("enabled", candidate.get("enable", True)) is True:
             ingresses += _divide_by_service(candidate, hosts, own_services)
-    if not ingresses and section.get("enabled") is True and (hosts := _infer_hosts(section, own_host, url_host)):
-        ingresses.append(_ingress(section, hosts))
     return ingresses
 
 
