@@ -347,9 +347,9 @@ def _choose_environment(walks: dict[str, Walk], settings: GitopsSettings) -> _Ch
 
     applications = by_environment.get(chosen) or environments.common({name: by_environment[name] for name in shown})
     left_out = []
-    if not applications:  # rather those of all environments than an empty site
+    if not applications:  # fall back to all environments, so that the site isn't empty
         applications = environments.common(by_environment)
-    elif not chosen:
+    elif not chosen:  # the site then names the clusters that may be production but aren't shown
         left_out = [name for name in without_stage if name not in shown and by_environment[name]]
     compared = _list_compared(by_environment, chosen, settings)
     clusters = _divide_by_cluster(applications, {name: walks[name] for name in shown})

@@ -270,13 +270,13 @@ class _Directory:
     def _list_connections(self, application: DeclaredApplication) -> Iterator[Connection]:
         """Yield what an application depends on: its routes' gateways and sign-in, and what its settings name."""
         target = _as_target(application)
-        # An address counts for its user, not its declarer: Grafana calls a data source from whichever folder.
+        # An address counts for its user: a GrafanaDatasource's for Grafana, a middleware's for the routes behind it.
         mentions = [mention for mention in application.mentions if not (mention.middleware or mention.caller)]
         mentions += self._mentions[target]
         for route in self._routes[target]:
             for candidates in self._classes.list_entrances(route):
                 yield from _choose(self._keep_nearest(candidates, application), "gateway", application)
-            for class_name in self._classes.list_unserved(route, target):  # no application in Git serves this class
+            for class_name in self._classes.list_unserved(route, target):  # a GatewayClass with no controller in Git
                 yield Connection(text(""), text(class_name), "gateway")
             mentions += self._list_guards(route, application)
         mentions += [call for mention in mentions for call in self._list_middleware_calls(mention, application)]
@@ -288,12 +288,13 @@ class _Directory:
             yield from _choose(self._find(mention, application), mention.rule, application)
 
     def _list_guards(self, route: Route, user: DeclaredApplication) -> Iterator[Mention]:
-        """Yield what checks a route's requests: a sign-in proxy on its host, and what policies and middlewares call."""
+        """Yield what's in front of a route: a sign-in proxy, a tunnel, and what policies and middlewares call."""
         hosts = [host for _, served in route.list_served() for host in served] or route.hosts
         for host in hosts:
             # If applications share a host, a path to a sign-in proxy doesn't tell which of them it guards.
             if host in self._sign_in_by_host and len(self._names_by_host[host]) <= 1:
                 yield Mention("guard", "", "", software=self._sign_in_by_host[host])
+        # The hosts find the TunnelBindings of cloudflare-operator, which are indexed by host.
         guard_names = [*self._policies.list_inherited(route), *hosts]
         for rule in route.rules:
             guard_names += self._follow(rule.middlewares)

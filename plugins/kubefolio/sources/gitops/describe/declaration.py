@@ -67,11 +67,12 @@ def find_home(build: Build, destination: str) -> str:
 
 
 def _count_namespaces(build: Build, destination: str) -> Counter[str]:
-    """Return how many of an application's objects and charts are in each namespace."""
+    """Count an application's objects by namespace; only its unrendered charts, if it has no other workloads."""
     has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
     of_releases = Counter(filter(None, (chart.namespace or destination for chart in build.unrendered if chart.release)))
     if of_releases and not has_workloads:  # all its pods are the charts'
         return of_releases
+    # Flux's sources and alerts often live in `flux-system`, wherever the workloads run.
     of_manifests = (obj.namespace for obj in build.objects if not (has_workloads and obj.group in _KEPT_WITH_FLUX))
     of_charts = (chart.namespace for chart in build.unrendered if chart.namespace == destination)
     return Counter(filter(None, (*of_manifests, *build.places, *of_charts)))

@@ -58,7 +58,7 @@ def _divide(
     groups, ungrouped = _recall_groups(node, build, whole, delivery, shared_stores)
     # The group that the Argo CD or Flux object itself stands for. A Kustomization like `apps` has none.
     own = next((group for group in groups if group.is_unit), None)
-    if own and whole.role != "app":
+    if own and whole.role != "app":  # a Kustomization or an app of apps
         is_plain_workload = len(own.former_names) <= 1 and any(map(is_workload, own.objects))
         if not is_plain_workload:  # record why its objects count as one application
             whole = _with_origin(whole, own)
@@ -87,11 +87,12 @@ def _divide(
 
 
 def _inherit_name(part: Group, whole: DeclaredApplication, *, is_in_one_place: bool) -> None:
-    """Make the whole's name a former name of a part, if the whole could pass for one application.
+    """Give a split-off application its parent's name as a former one, if the parent could pass for one application.
 
     What the owner made private under that name then stays private.
     """
-    if whole.role == "app" and "stated" not in part.bonds:
+    is_split_by_owner = "stated" in part.bonds  # in mkdocs.yml
+    if whole.role == "app" and not is_split_by_owner:
         part.former_names.clear()  # it has only ever had the name of the whole
     if whole.role == "app" or (is_in_one_place and not is_collection(whole.name)):
         part.former_names.add(whole.name)

@@ -81,7 +81,7 @@ def find_main_images(name: str, build: Build) -> MainImages:
 
     containers = _without_bystanders(containers, build, names)
     may_be_unrendered = own_charts or not all(_is_helper(chart, name) for chart in build.unrendered)
-    if may_be_unrendered:  # a container beside the chart is then a helper, unless it has the very name
+    if may_be_unrendered:  # a container beside the chart is then a helper, unless it has the application's name
         containers = [container for container in containers if is_named_exactly(container, names)]
     elif not _has_similar_image(containers, names):
         containers = _prefer_own_jobs(containers, build, names)

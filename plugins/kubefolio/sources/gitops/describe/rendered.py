@@ -44,9 +44,9 @@ def read_rendered(build: Build, place: Place) -> Rendered:
             claims = _list_created_claims(obj, place)
             facts["volume_claims"] += claims
             files += [(text("PersistentVolumeClaim"), claim.namespace, claim.name, text(obj.file)) for claim in claims]
-    custom_resources = [to_manifest(obj, place) for obj in objects if "." in obj.group]
-    facts["schedules"] = [schedule for tool in _WITH_SCHEDULES for schedule in tool.declare_schedules(custom_resources)]
-    unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # charts of CRDs don't count
+    manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
+    facts["schedules"] = [schedule for tool in _WITH_SCHEDULES for schedule in tool.declare_schedules(manifests)]
+    unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # remote bases of CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})

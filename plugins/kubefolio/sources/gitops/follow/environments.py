@@ -180,9 +180,9 @@ def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Buil
     """
     chart_values = repo.value(posixpath.join(folder, "values.yaml"))
     templates = "".join(repo.text(path) for path in repo.tree.under(posixpath.join(folder, "templates")))
-    # Sorted, since a value and its field overwrite each other, and each run must give the same result.
+    # Sorted, since the marks for `image` and `image.tag` overwrite each other, and every run must agree.
     defaults = {key: dotted(chart_values, key) for key in sorted(set(PARAMETER.findall(templates)))}
-    # Render with a mark like `__env__` for each text, to see which ones end up in the Applications' paths.
+    # Render with a mark like `__env__` for each string, to see which ones end up in the Applications' paths.
     marks = {key: f"__{key}__" for key, value in defaults.items() if value is None or isinstance(value, str)}
     marked_values = set_values([{"name": key, "value": mark} for key, mark in marks.items()])
     built = _try_values(repo, folder, [marked_values], render)
@@ -190,7 +190,7 @@ def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Buil
     choices: dict[str, set[str]] = {}
     for key, mark in marks.items():
         names = _find_substitutes(repo, source_paths, mark)
-        if defaults[key]:  # nobody has to set this value, so only names of stages count
+        if defaults[key]:  # for a value with a default, only names like `dev` or `prod` count
             names = {name for name in names if stage(name) is not None}
         if len(names) > 1:
             choices[key] = names

@@ -308,7 +308,7 @@ class Roots:
         """Return what may have been applied by hand, among these objects and those that local charts render."""
         manifests = in_files + synced
         from_charts = self.chart_roots()
-        # The output of `kubectl get` records what a cluster once had, and nobody applies it.
+        # An Application saved with `kubectl get` may be a root, but not in a list of them, or beside its original.
         dumps = _find_dumps(manifests, [start.obj for start in from_charts])
         manifests = [obj for obj in manifests if not (obj.file in dumps and _is_exported(obj))]
         if not manifests and not from_charts:
@@ -317,7 +317,7 @@ class Roots:
         # Demos and experiments only count in a repository that has nothing else.
         if not all(is_trial_path(obj.file) for obj in candidates.objects):
             candidates = candidates.without_demos()
-        # Where Kustomizations apply this repository, a HelmRelease is only deployed through one of them.
+        # Where Kustomizations apply this repository, a HelmRelease that none includes counts as retired.
         if any(map(self._may_apply_own_folder, candidates.manifests)):
             return candidates._replace(manifests=[obj for obj in candidates.manifests if obj.kind != "HelmRelease"])
         return candidates
