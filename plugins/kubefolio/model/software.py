@@ -159,30 +159,44 @@ class SoftwareCatalogue:
         The name alone, like `grafana`, is enough if nothing contradicts it. It's also tried without `prefix`, like
         `home-`. `is_ordered` says that the images are in container order, not sorted.
         """
-        if self.is_stated(name):
+        if self.is_stated(name):  # the site's configuration defines software of this name
             return self.by_name[plain(name)]
         charts = [chart for chart in charts if plain(chart) in self._stated or _is_telling_chart(chart, images)]
+        # A database or a cache beside another program doesn't say what the application is.
         if self._has_more_than_a_store(name, images):
             charts = [chart for chart in charts if not _is_store(self._of_package(chart))]
             images = [image for image in images if not _is_store(self._identify(image, name))]
         of_charts = [self._of_chart(chart, name) for chart in charts]
         of_images = self._identify_all(images, name)
         installed = [software for software in (*of_charts, *of_images.values()) if software]
-        for run in sorted(list_runs(name), key=VPN_SIDECARS.__contains__):
-            software = self.by_name.get(plain(run))
-            if software and any(_is_kind_of(software, other) for other in installed):
-                return software
-        for whole in (name, name.removeprefix(prefix)):
-            bare = "-".join(word for word in whole.removesuffix("-system").split("-") if word not in _STAGES)
-            spelling = whole if plain(whole) in self.by_name else bare
-            named = self.by_name.get(plain(spelling))
-            if named and (plain(named.id) in self._stated or _may_be(spelling, named, of_charts, of_images)):
-                return named
         return (
-            _choose_chart(of_charts)
+            self._find_installed_in_name(name, installed)
+            or self._find_by_name_alone(name, of_charts, of_images)
+            or self._find_by_name_alone(name.removeprefix(prefix), of_charts, of_images)
+            or _choose_chart(of_charts)
             or self._find_store(images)
             or _choose_image(name, of_images, is_ordered=is_ordered)
         )
+
+    def _find_installed_in_name(self, name: str, installed: Sequence[Software]) -> Software | None:
+        """Return the installed software that an application's name mentions. The longest mention counts."""
+        # A VPN sidecar comes last: `gluetun-sabnzbd` is SABnzbd.
+        for words in sorted(list_runs(name), key=VPN_SIDECARS.__contains__):
+            software = self.by_name.get(plain(words))
+            if software and any(_is_kind_of(software, other) for other in installed):
+                return software
+        return None
+
+    def _find_by_name_alone(
+        self, name: str, of_charts: Sequence[Software | None], of_images: Mapping[str, Software | None]
+    ) -> Software | None:
+        """Return the software called like an application, apart from `-system` and a stage, unless it runs another."""
+        bare = "-".join(word for word in name.removesuffix("-system").split("-") if word not in _STAGES)
+        spelling = name if plain(name) in self.by_name else bare
+        named = self.by_name.get(plain(spelling))
+        if named and (plain(named.id) in self._stated or _may_be(spelling, named, of_charts, of_images)):
+            return named
+        return None
 
     def is_installed(self, software: Software, name: str, charts: Iterable[str], images: Iterable[str]) -> bool:
         """Return whether an application's charts or images show this software, and not just the application's name."""
@@ -279,22 +293,30 @@ def _is_kind_of(software: Software, other: Software) -> bool:
 def _may_be(
     name: str, named: Software, of_charts: Sequence[Software | None], of_images: Mapping[str, Software | None]
 ) -> bool:
-    """Return whether an application may be the software that it's named after: no chart or image contradicts that."""
-    if named.id.endswith("stack"):  # it's made of other products
+    """Return whether an application may be the software that it's named after: no chart or image contradicts that.
+
+    `of_charts` and `of_images` have the software of each chart and image, or None if it's unknown. The caller has
+    already looked for `named` among them. A store is a database or a cache.
+    """
+    if named.id.endswith("stack"):  # it's made of other products, so only another stack contradicts it
         return not any(software and software.id.endswith("stack") for software in of_charts)
-    if any(software and not _is_store(software) for software in of_charts):
+    has_chart_of_other_product = any(software and not _is_store(software) for software in of_charts)
+    if has_chart_of_other_product:
         return False
     if _is_store(named) and any(map(_is_store, (*of_charts, *of_images.values()))):
         return False  # Valkey often keeps the name `redis`
-    images = [image for image, software in of_images.items() if not _is_store(software)]
-    has_only_stores = of_images and not images
-    if has_only_stores and all(of_charts) and not _OF_A_STORE.search(name):
+    programs = [image for image, software in of_images.items() if not _is_store(software)]
+    are_charts_known = all(of_charts)
+    runs_only_stores = of_images and not programs and are_charts_known
+    if runs_only_stores and not _OF_A_STORE.search(name):
         return False  # a database is called after what it serves
-    if _EVERYDAY.fullmatch(plain(name)):
-        return not images and all(of_charts)
-    unknown = [parse_image(image).name for image in images if not of_images[image]]
-    own_builds = [image for image in unknown if image not in RUNTIMES and not _is_addition(image, named)]
-    return bool(own_builds) or not images
+    if _EVERYDAY.fullmatch(plain(name)):  # unrelated programs are called `echo` or `homepage` too
+        return not programs and are_charts_known
+    if not programs:
+        return True
+    # An unknown image may be a custom build of the software. But Gitea's runner or exporter isn't Gitea.
+    unknown = [parse_image(image).name for image in programs if not of_images[image]]
+    return any(image not in RUNTIMES and not _is_addition(image, named) for image in unknown)
 
 
 def _choose_chart(of_charts: Sequence[Software | None]) -> Software | None:

@@ -139,20 +139,33 @@ def _name_account(image: Image) -> str:
 
 
 def _find_package(draft: Draft, *, has_own_account: bool) -> _Package | None:
-    """Return the public chart, else the public images, that an application installs."""
+    """Return the publisher and name of the public Helm chart, else the public images, that an application installs.
+
+    None if they may be private, or don't point to one program.
+    """
     charts = [chart for chart in list_charts(draft) if chart.repository and _is_program_chart(chart, draft)]
     images = _list_public_images(draft)
-    if not (is_store(draft.name) and len(images) == 1):
+    is_only_a_database = is_store(draft.name) and len(images) == 1
+    if not is_only_a_database:  # elsewhere, a database or an exporter just serves the program
         images = [image for image in images if not is_companion(image.name, draft.name)]
-    if len(charts) == 1:
-        account = find_publisher(charts[0])
-        names = [name for image in images for name in image.repository.split("/")]
-        runs_its_own = not images or any(is_similar_name(charts[0].name, name) for name in names)
-        group: Group = "people" if draft.routes else "platform"
-        if account or not images:
-            return _Package(account, charts[0].name, group) if account and runs_its_own else None
+    if len(charts) > 1:
+        return None
+    publisher = find_publisher(charts[0]) if charts else ""
+    if not publisher:  # a private chart may still install public images
+        return _find_image_package(images, draft, has_own_account=has_own_account)
+    chart_name = charts[0].name
+    path_segments = [segment for image in images for segment in image.repository.split("/")]
+    runs_other_program = images and not any(is_similar_name(chart_name, segment) for segment in path_segments)
+    if runs_other_program:
+        return None
+    return _Package(publisher, chart_name, group="people" if draft.routes else "platform")
+
+
+def _find_image_package(images: Sequence[Image], draft: Draft, *, has_own_account: bool) -> _Package | None:
+    """Return the publisher and name of the program in these images, if all are public and from one publisher."""
     programs = [image for image in images if image.name not in RUNTIMES]
-    if len(charts) > 1 or len({posixpath.dirname(image.repository) for image in programs}) != 1:
+    folders = {posixpath.dirname(image.repository) for image in programs}
+    if len(folders) != 1:
         return None
     name = _name_program(programs, draft)
     is_public = name and all(_is_public(image, name, has_own_account=has_own_account) for image in programs)

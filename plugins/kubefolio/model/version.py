@@ -230,28 +230,51 @@ def _is_version(tag: str) -> bool:
 
 
 def _find_main_images(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
-    """Return an application's main images: those in the catalogue, else those named like it, else its only image."""
+    """Return the images whose tag may be an application's version; none if no image stands out.
+
+    These are its software's images by the catalogue, else those named like it, else its only program or release.
+    """
+    # The version of `velero-plugin-for-aws` isn't Velero's.
     images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
-    listed = [image for image in images if catalogue.is_image_of(image, software)]
+    # An operator's database has no workload, though the CronJob that backs it up may be one.
+    pod_images = [image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images]
+    if catalogued := _select_catalogued(images, pod_images, software, catalogue):
+        return _without_frontend(catalogued)
+    # The version of Grafana isn't that of a bundle which contains it.
+    candidates = [image for image in images if catalogue.may_run(image, software, draft.name)]
+    if namesakes := _select_named_like(draft.name, candidates, pod_images):
+        programs = [image for image in namesakes if not is_companion(parse_image(image).name, draft.name)]
+        return _without_frontend(programs or namesakes)
+    is_one_program = len({parse_image(image).repository for image in images}) == 1
+    is_one_release = candidates == images and _share_maker_and_tag(images)
+    return candidates if is_one_program or is_one_release else []
+
+
+def _select_catalogued(
+    images: Sequence[str], pod_images: Sequence[str], software: Software | None, catalogue: SoftwareCatalogue
+) -> list[str]:
+    """Return the images that run this software, going by the catalogue. `pod_images` are the last resort."""
+    if recognised := [image for image in images if catalogue.is_image_of(image, software)]:
+        return recognised
     # The software is known here, so a name such as `pilot` needs no maker.
     upstream_names = {parse_image(image).name for image in software.images} if software else set()
-    listed = listed or [image for image in images if upstream_names.intersection(list_origins(image))]
-    # An operator's database has no workload, though the CronJob that backs it up may be one.
-    of_pods = [image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images]
-    listed = listed or [image for image in of_pods if catalogue.is_image_of(image, software)]
-    if listed:
-        return _without_frontend(listed)
-    # The version of Grafana isn't that of a bundle which contains it.
-    own = [image for image in images if catalogue.may_run(image, software, draft.name)]
-    name = plain(draft.name)
-    named_after_it = [image for image in own if name in plain(parse_image(image).repository)]
-    named_after_it = named_after_it or [image for image in of_pods if parse_image(image).name == draft.name]
-    if similar := named_after_it or [image for image in own if _is_in_name(image, name)]:
-        programs = [image for image in similar if not is_companion(parse_image(image).name, draft.name)]
-        return _without_frontend(programs or similar)
-    is_one_program = len({parse_image(image).repository for image in images}) == 1
-    is_one_release = own == images and len({(_name_maker(image), parse_image(image).tag) for image in images}) == 1
-    return own if is_one_program or is_one_release else []
+    if mirrored := [image for image in images if upstream_names.intersection(list_origins(image))]:
+        return mirrored
+    return [image for image in pod_images if catalogue.is_image_of(image, software)]
+
+
+def _select_named_like(name: str, images: Sequence[str], pod_images: Sequence[str]) -> list[str]:
+    """Return the images that are named after an application, else those that it's named after."""
+    plain_name = plain(name)
+    return (
+        [image for image in images if plain_name in plain(parse_image(image).repository)]
+        or [image for image in pod_images if parse_image(image).name == name]
+        or [image for image in images if _is_in_name(image, plain_name)]
+    )
+
+
+def _share_maker_and_tag(images: Sequence[str]) -> bool:
+    return len({(_name_maker(image), parse_image(image).tag) for image in images}) == 1
 
 
 def _without_frontend(images: list[str]) -> list[str]:
