@@ -147,29 +147,42 @@ class Backups:
         return self._answers[key]
 
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
-        """Return the last run of a schedule for a PVC's namespace, if its failure may concern the volume."""
+        """Return the last run of a backup schedule for a PVC's namespace, if its failure may concern the volume.
+
+        `copies` are the volume's backups, the newest first.
+        """
+        last_runs = self._list_last_runs(claim, copies)
+        for run in last_runs:
+            if run.is_complete:
+                continue
+            of_schedule = [copy for copy in copies if copy.by == run.by]
+            comparable = of_schedule or [copy for copy in copies if copy.tool == run.tool]
+            # A hook that should have dumped a database fails, and the volume is still uploaded.
+            has_unexplained_errors = run.errors > run.failed_uploads
+            made_newest_copy = comparable and comparable[0].last == run.ended_at
+            if has_unexplained_errors and made_newest_copy:
+                return run
+            is_saved_since = any(copy.last >= run.ended_at for copy in comparable)
+            if is_saved_since:
+                continue
+            should_have_saved_it = of_schedule or (claim.namespace, claim.name) in run.failed_claims
+            if should_have_saved_it:
+                return run
+            # Where something else saves the volume, errors that don't name it are about others.
+            is_about_others = copies and run.is_partial
+            is_newest_run = run is last_runs[0]
+            if is_newest_run and not is_about_others:
+                return run
+        return None
+
+    def _list_last_runs(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> list[BackupRun]:
+        """Return the last run of each schedule that covers a PVC's namespace or has saved it, the newest first."""
         last_runs: dict[str, BackupRun] = {}
         schedules = {copy.by for copy in copies if copy.crons != ()}  # an alias doesn't match a schedule's pattern
         for run in self._runs:
             if run.by not in last_runs and (run.by in schedules or run.covers(claim.namespace)):
                 last_runs[run.by] = run
-        for position, run in enumerate(last_runs.values()):
-            own = [copy for copy in copies if copy.by == run.by]
-            comparable = own or [copy for copy in copies if copy.tool == run.tool]
-            if run.is_complete:
-                continue
-            # A hook that should have dumped a database fails, and the volume is still uploaded.
-            has_other_errors = run.errors > run.failed_uploads
-            if has_other_errors and comparable and comparable[0].last == run.ended_at:
-                return run
-            if any(copy.last >= run.ended_at for copy in comparable):
-                continue
-            if own or (claim.namespace, claim.name) in run.failed_claims:
-                return run
-            # Where something else saves the volume, errors that don't name it are about others.
-            if position == 0 and not (copies and run.is_partial):
-                return run
-        return None
+        return list(last_runs.values())
 
     def _find_overdue(self, copies: Sequence[BackupCopy]) -> BackupCopy | None:
         if copies and all(copy.crons == () for copy in copies):

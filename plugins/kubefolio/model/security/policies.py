@@ -141,17 +141,10 @@ def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRu
 
 def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Workload, direction: Direction) -> Isolation:
     """Return how these policies isolate a workload, or raise NotReadError if something unread could change that."""
-    if workload.host_network:
+    if workload.host_network:  # network policies don't apply there
         return Isolation(beyond=True)
-    labels = labels_of(workload)
-    selecting = []
-    undecided = []
-    for policy in policies:
-        is_selected = policy.selects(labels)
-        if is_selected is None:
-            undecided.append(policy)
-        elif is_selected:
-            selecting.append(policy)
+    selecting, maybe_selecting = _match_selectors(policies, labels_of(workload))
+    # A Cilium deny rule wins over whatever other policies allow.
     if blocking := tuple(policy for policy in selecting if direction in policy.blocks):
         return Isolation(closed_by=blocking, enforced=platform(facts).enforces_policies)
     check_complete(facts.cilium_policies, facts.cilium_clusterwide_policies, namespace=workload.namespace)
@@ -160,21 +153,37 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
         opened_by=tuple(policy for policy in selecting if policy.allows(direction)),
         enforced=platform(facts).enforces_policies,
     )
+    # Policies add up, so one that allows all traffic decides. Only a Calico or admin policy can still deny it.
     if isolation.opened_by:
-        _check_ordered(facts, workload.namespace, direction, is_closed=False)  # only these can close it again
+        _check_ordered(facts, workload.namespace, direction, is_closed=False)
         return isolation
-    could_open = any(policy.allows(direction) for policy in undecided)
+    could_open = any(policy.allows(direction) for policy in maybe_selecting)
+    # In Istio's ambient mesh, allowing the tunnel's port 15008 opens every port of the pod.
     if direction == "Ingress" and isolation.closed_by and _accepts_tunnels(facts, workload):
         if for_mesh := tuple(policy for policy in selecting if policy.opens_mesh):
             _check_ordered(facts, workload.namespace, direction, is_closed=False)
             return replace(isolation, opened_by=for_mesh, is_open_to_mesh=True)
-        could_open = could_open or any(policy.opens_mesh for policy in undecided)
-    could_close = not isolation.closed_by and any(direction in policy.closes for policy in undecided)
+        could_open = could_open or any(policy.opens_mesh for policy in maybe_selecting)
+    could_close = not isolation.closed_by and any(direction in policy.closes for policy in maybe_selecting)
     if could_open or could_close:
         raise NotReadError(UNDECIDED)
+    # An unread NetworkPolicy can't undo a deny rule or an allow-all above, but it could change this answer.
     check_complete(facts.network_policies, namespace=workload.namespace)
     _check_other_policies(facts, workload.namespace, direction, is_closed=isolation.is_closed)
     return isolation
+
+
+def _match_selectors(policies: Iterable[Policy], labels: Labels) -> tuple[list[Policy], list[Policy]]:
+    """Return the policies that select a pod, and those that may: they select by Cilium's labels that weren't read."""
+    selecting = []
+    maybe_selecting = []
+    for policy in policies:
+        is_selected = policy.selects(labels)
+        if is_selected is None:
+            maybe_selecting.append(policy)
+        elif is_selected:
+            selecting.append(policy)
+    return selecting, maybe_selecting
 
 
 def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
