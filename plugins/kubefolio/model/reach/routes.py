@@ -215,29 +215,42 @@ class RouteJudge:
     # --- tunnels
 
     def _through_tunnels(self, attachment: Attachment, host: str, *, has_record: bool) -> Iterator[Way]:
-        """Yield the paths from tunnels to a route's host: by the tunnels' rules, else by a DNS record for a tunnel."""
+        """Yield the paths from the internet through tunnels to a route's host. An unproven one has the zone `unknown`.
+
+        `has_record` says that the host's DNS record points to a Cloudflare Tunnel.
+        """
         tunnels = self._wiring.tunnels
+        # Without rules, the DNS record is proof enough. But that of a tunnel without replicas leads nowhere.
         lacks_rules = tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)
         if has_record and lacks_rules:
             yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
+        # A tunnel in another cluster can reach a private address of this one.
         if host and host in self._wiring.forwarded_elsewhere:
             yield Way("unknown", reason=UNCLEAR_TARGET)
-        services = attachment.entrance.services if attachment.entrance.is_exact else ()
-        for tunnel, rules in self._wiring.forwarded:
+        entrance = attachment.entrance
+        services = entrance.services if entrance.is_exact else ()
+        for tunnel, all_rules in self._wiring.forwarded:
             way = Way("internet", hops=(tunnel.hop, *(hop("Service", service) for service in services)))
             for rule in tunnel.forward(host):
-                if self._wiring.leads_to(rule, attachment.entrance):
+                if self._wiring.leads_to(rule, entrance):
                     if _fits_port(rule, attachment):
                         is_sure = self._is_sure_match(rule, attachment, host)
                         yield replace(way, hosts=(rule.host,)) if is_sure else doubt(way, _MAY_MATCH)
-                elif self._may_lead_to(rule, attachment.entrance, host):
+                elif self._may_lead_to(rule, entrance, host):  # the DNS record settles an unclear target
                     yield way if has_record else doubt(way, UNCLEAR_TARGET)
-            for rule in rules:
-                is_comparable = is_placeholder(host) == is_placeholder(rule.host)
-                if not is_comparable and self._wiring.leads_to(rule, attachment.entrance):
-                    yield doubt(way, UNCLEAR_HOST)
-                elif rule.host_header and rule.host == host and self._wiring.is_unclear(rule):  # a proxy may pass it on
-                    yield doubt(way, UNCLEAR_TARGET)
+            for reason in self._suspect_hidden_matches(all_rules, entrance, host):
+                yield doubt(way, reason)
+
+    def _suspect_hidden_matches(self, rules: Iterable[TunnelRule], entrance: Entrance, host: str) -> Iterator[Missing]:
+        """Yield why a tunnel's rules may bring a host's requests to a gateway, even if they don't seem to match it."""
+        for rule in rules:
+            # In Git, `wiki.${DOMAIN}` may or may not be `wiki.example.com`.
+            is_comparable = is_placeholder(host) == is_placeholder(rule.host)
+            if not is_comparable and self._wiring.leads_to(rule, entrance):
+                yield UNCLEAR_HOST
+            # The rule rewrites the Host header for an unknown proxy, which may pass the request on.
+            elif rule.host_header and rule.host == host and self._wiring.is_unclear(rule):
+                yield UNCLEAR_TARGET
 
     def _may_lead_to(self, rule: TunnelRule, entrance: Entrance, host: str) -> bool:
         if host and self._wiring.is_unclear(rule):

@@ -149,28 +149,38 @@ class Survey:
     def _list_service_ways(self, service: Service) -> list[Way]:
         """Return the network paths that may reach a Service from outside the cluster without a route."""
         name = Untrusted(f"{service.namespace}/{service.name}")
-        if place_of(service) in self._entrances_by_service or (service.owner and service.owner.kind == "Gateway"):
+        is_owned_by_gateway = service.owner and service.owner.kind == "Gateway"
+        # The Service of a Gateway or an ingress controller is as exposed as the routes behind it.
+        if place_of(service) in self._entrances_by_service or is_owned_by_gateway:
             return [*self._list_entrance_ways(service, name), *_list_tailnet_ways(service, name)]
+        return [*self._list_direct_ways(service, name), *self._list_tunnel_ways(service, name)]
+
+    def _list_direct_ways(self, service: Service, name: Untrusted) -> Iterator[Way]:
+        """Yield the path to a Service by its load balancer, node port or tailnet, as `exposure` corrects it."""
         names = list_names("service", name)
-        direct = self._ports.of_service(service)
-        if direct.through == "nodes":
+        observed = self._ports.of_service(service)
+        if observed.through == "nodes":
             names.append("nodes")
-        if direct.zone != "inside" and direct.through != "tailnet":
-            direct = replace(direct, through="service")
-        direct = self.statements.apply(direct, names)
-        direct = replace(direct, hosts=_list_own_hosts(service, direct))
-        ways = [] if direct.zone == "inside" else [replace(direct, through=direct.through or "tunnel", entrance=name)]
-        for tunnel, rules in self._wiring.forwarded:
-            own = [
-                rule for rule in rules if rule not in self._wiring.to_entrances and self._wiring.ends_at(rule, service)
-            ]
-            if own:
-                hosts = tuple(rule.host for rule in own if rule.host)
-                with_page = {rule.host for rule in own if rule.tls is not None and not rule.has_path}
-                unlinked = tuple(host for host in hosts if host not in with_page)
-                hops = (tunnel.hop, hop("Service", service))
-                ways.append(Way("internet", "tunnel", name, hosts, hops=hops, unlinked_hosts=unlinked))
-        return ways
+        if observed.zone != "inside" and observed.through != "tailnet":
+            observed = replace(observed, through="service")
+        way = self.statements.apply(observed, names)
+        if way.zone != "inside":
+            through = way.through or "tunnel"  # the owner says that it's reached, though it has no outside address
+            yield replace(way, hosts=_list_own_hosts(service, way), through=through, entrance=name)
+
+    def _list_tunnel_ways(self, service: Service, name: Untrusted) -> Iterator[Way]:
+        """Yield a path from the internet for each tunnel that forwards straight to a Service."""
+        wiring = self._wiring
+        for tunnel, all_rules in wiring.forwarded:
+            rules = [rule for rule in all_rules if rule not in wiring.to_entrances and wiring.ends_at(rule, service)]
+            if not rules:
+                continue
+            hosts = tuple(rule.host for rule in rules if rule.host)
+            # A link to the bare host only works if a rule forwards all of its paths, by HTTP or HTTPS.
+            with_page = {rule.host for rule in rules if rule.tls is not None and not rule.has_path}
+            unlinked = tuple(host for host in hosts if host not in with_page)
+            hops = (tunnel.hop, hop("Service", service))
+            yield Way("internet", "tunnel", name, hosts, hops=hops, unlinked_hosts=unlinked)
 
     def _list_entrance_ways(self, service: Service, name: Untrusted) -> list[Way]:
         """Return the network path to a gateway's Service, which is public if any route behind the gateway is."""

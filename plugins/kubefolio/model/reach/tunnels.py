@@ -70,29 +70,40 @@ class _Process(NamedTuple):
 
 
 def list_tunnels(facts: FactSet) -> Tunnels:
-    """Return the running tunnels with their rules: as cloudflared reported them, else from Git for that namespace."""
-    processes = list(_list_running(facts) if facts.deployments.was_asked else _list_declared(facts))
-    answers = defaultdict[tuple[Forwarder, str], list[TunnelConfiguration | None]](list)
-    for process in processes:
-        if process.is_running:
-            answers[process.forwarder, process.namespace].append(process.answer)
+    """Return the running tunnels with their rules: as cloudflared reported them, else from Git for that namespace.
+
+    `hidden` is set if some rules aren't known, so that a tunnel may lead to any Service.
+    """
+    has_cluster = facts.deployments.was_asked
+    processes = list(_list_running(facts) if has_cluster else _list_declared(facts))
     in_git = list(dict.fromkeys(_list_configurations(facts)))
     readable: list[Tunnel] = []
     hidden = None
-    for (forwarder, namespace), running in answers.items():
-        own = list(filter(None, running))
-        if not own and forwarder.has_rules_in_git:
-            own = [config for config in in_git if config.namespace == namespace]
-        for config in own:
+    for (forwarder, namespace), running in _group_running(processes).items():
+        configs = [process.answer for process in running if process.answer]
+        if not configs and forwarder.has_rules_in_git:
+            configs = [config for config in in_git if config.namespace == namespace]
+        for config in configs:
             hop = Hop(config.namespace, config.name, Untrusted(forwarder.name))
             readable.append(Tunnel(hop, tuple(_follow_node_port(facts, rule) for rule in config.rules)))
-        if len(own) < len(running) or any(not config.rules or _has_unclear_target(config) for config in own):
+        lacks_config = len(configs) < len(running)  # a tunnel that runs with a token has its rules at Cloudflare
+        if lacks_config or any(not config.rules or _has_unclear_target(config) for config in configs):
             hidden = Missing(Message(HIDDEN_RULES, tool=forwarder.name), "undecidable")
-    if not facts.deployments.was_asked and any(map(_may_run_unread_tunnel, seen(facts.declared_applications))):
+    # Git may have a tunnel's rules, while its Deployment is in a remote base that wasn't read.
+    if not has_cluster and any(map(_may_run_unread_tunnel, seen(facts.declared_applications))):
         hidden = hidden or SOME_TUNNEL
     has_stopped = any(process.forwarder.has_rules_in_git and not process.is_running for process in processes)
     lacks_answer = any(process.lacks_answer for process in processes)
     return Tunnels(tuple(readable), hidden, has_stopped, lacks_answer, _find_sole_hop(processes))
+
+
+def _group_running(processes: list[_Process]) -> dict[tuple[Forwarder, str], list[_Process]]:
+    """Return the tunnels and proxies that have replicas, by tool and namespace."""
+    running = defaultdict[tuple[Forwarder, str], list[_Process]](list)
+    for process in processes:
+        if process.is_running:
+            running[process.forwarder, process.namespace].append(process)
+    return running
 
 
 def _may_run_unread_tunnel(application: DeclaredApplication) -> bool:

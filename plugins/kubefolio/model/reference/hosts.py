@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
 
@@ -72,30 +72,36 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
 
 
 def _list_of_services(scope: Scope) -> Iterator[_Entry]:
-    """Yield the hosts that lead to a Service without a route: by a tunnel, a tailnet or external-dns."""
-    owners: dict[Way, tuple[ApplicationId, ...]] = {
-        way: () for service in seen(scope.facts.services) for way in service.ways
-    }
-    if scope.git:  # it may lack the Service
-        owners = {way: (key,) for key, application in scope.applications.items() for way in application.ways}
-    has_tunnel = any(way.through == "tunnel" for way in owners)
+    """Yield a row for each host that leads to a Service without a route: by a tunnel, a tailnet or external-dns."""
+    owners_by_way = _index_way_owners(scope)
+    has_tunnel = any(way.through == "tunnel" for way in owners_by_way)
     tunnel_rules = _index_tunnel_rules(scope.git or scope.facts) if has_tunnel else {}
-    for way in (way for way in owners if way.through in ("service", "tunnel", "tailnet")):
+    for way, owners in owners_by_way.items():
+        if way.through not in ("service", "tunnel", "tailnet"):
+            continue
         namespace, _, name = map(Untrusted, way.entrance.partition("/"))
         subject = scope.describe(("Service", namespace, name))
-        subject = subject._replace(applications=subject.applications or owners[way])
+        subject = subject._replace(applications=subject.applications or owners)
         service = Backend(namespace, name)
         served = [ServedRule(RouteRule(), way)]
         for host in dict.fromkeys(way.hosts):
             rules = tunnel_rules.get((host, service), []) if way.through == "tunnel" else []
-            for rule in rules:
-                is_unrecorded = rule.has_path and not rule.path
-                place = _build_place(host, RoutePath(rule.path, "pattern" if is_unrecorded else "prefix"))
+            for rule in rules:  # each has its own path, port and protocol
+                is_path_unknown = rule.has_path and not rule.path  # older snapshots didn't record it
+                place = _build_place(host, RoutePath(rule.path, "pattern" if is_path_unknown else "prefix"))
                 targets = [Target(service, Untrusted(str(rule.port or "")))]
-                yield _Entry(subject, "Service", place, served, targets, way.is_guess, rule.tls is not None)
+                is_web = rule.tls is not None  # None is neither HTTP nor HTTPS
+                yield _Entry(subject, "Service", place, served, targets, way.is_guess, is_web)
             if not rules:
                 is_web = can_browse("Service", way) and host not in way.unlinked_hosts
                 yield _Entry(subject, "Service", _Place(host), served, [Target(service)], way.is_guess, is_web)
+
+
+def _index_way_owners(scope: Scope) -> dict[Way, tuple[ApplicationId, ...]]:
+    """Return the network paths to Services. Git may lack the Service, so there each comes with its application."""
+    if scope.git:
+        return {way: (key,) for key, application in scope.applications.items() for way in application.ways}
+    return {way: () for service in seen(scope.facts.services) for way in service.ways}
 
 
 def _index_tunnel_rules(facts: FactSet) -> dict[tuple[str, Backend | None], list[TunnelRule]]:
@@ -108,31 +114,46 @@ def _index_tunnel_rules(facts: FactSet) -> dict[tuple[str, Backend | None], list
 
 
 def _list_of_route(scope: Scope, route: Route) -> Iterator[_Entry]:
-    """Yield a route's served paths, then those that no controller serves."""
+    """Yield a row for each host and path of a route: first those that a controller serves, then the others."""
     served = defaultdict[_Place, list[ServedRule]](list)
-    targets = defaultdict[_Place, list[Target]](list)
-    for each in route.served_rules or _assume_rules(route):
-        for place, path in _list_places(route, each.rule, each.way.hosts):
-            is_dropped = path.targets and not any(target.backend in each.rule.backends for target in path.targets)
+    targets_by_place = defaultdict[_Place, list[Target]](list)
+    for place, path, rule in _list_served_places(scope, route):
+        served[place].append(rule)
+        targets_by_place[place] += path.targets
+    for place, path in _list_unserved_places(route, served):
+        targets_by_place[place] += path.targets
+    is_guess = any(way.is_guess for way in route.ways)
+    is_web = not _WITHOUT_PAGES.search(route.kind)
+    for place, targets in targets_by_place.items():
+        if not (place.host or is_web):  # a TCPRoute, for one, has neither a host nor a path to list
+            continue
+        services = [("Service", target.backend.namespace, target.backend.service) for target in targets]
+        subject = scope.describe(
+            (route.kind, route.namespace, route.name), services, audience="public" if served[place] else "audit"
+        )
+        # Two weighted subsets of one Service would list it twice.
+        unweighted = dict.fromkeys(Target(target.backend, target.port) for target in targets)
+        yield _Entry(subject, route.kind, place, served[place], list(unweighted), is_guess, is_web)
+
+
+def _list_served_places(scope: Scope, route: Route) -> Iterator[tuple[_Place, RoutePath, ServedRule]]:
+    """Yield each host and path that a controller serves. In a cluster, not one that has lost all its backends."""
+    for served in route.served_rules or _assume_rules(route):
+        for place, path in _list_places(route, served.rule, served.way.hosts):
+            is_dropped = path.targets and not any(target.backend in served.rule.backends for target in path.targets)
             if not is_dropped or scope.git:
-                served[place].append(each)
-                targets[place] += path.targets
+                yield place, path, served
+
+
+def _list_unserved_places(route: Route, served: Collection[_Place]) -> Iterator[tuple[_Place, RoutePath]]:
+    """Yield each host and path that a route asks for, and that isn't among the served ones."""
     served_paths = {place.path for place in served}
     for rule in list_rules(route):
         for place, path in _list_places(route, rule, rule.hosts):
+            # A rule with a wildcard or no host is served under the hostname of its Gateway's listener.
             has_listeners_host = place.path in served_paths and (not place.host or "*" in place.host)
             if place not in served and not has_listeners_host:
-                targets[place] += path.targets
-    is_guess = any(way.is_guess for way in route.ways)
-    is_web = not _WITHOUT_PAGES.search(route.kind)
-    for place, named in targets.items():
-        if place.host or is_web:
-            services = [("Service", target.backend.namespace, target.backend.service) for target in named]
-            subject = scope.describe(
-                (route.kind, route.namespace, route.name), services, "public" if served[place] else "audit"
-            )
-            ports = dict.fromkeys(Target(target.backend, target.port) for target in named)  # whatever their weights
-            yield _Entry(subject, route.kind, place, served[place], list(ports), is_guess, is_web)
+                yield place, path
 
 
 def _assume_rules(route: Route) -> list[ServedRule]:
