@@ -41,33 +41,48 @@ class Dependencies:
 @once
 def find_dependencies(facts: FactSet) -> Dependencies:
     """Return the dependency graph, corrected by `mkdocs.yml`; raise NotReadError if the applications aren't known."""
-    candidates: list[Dependency] = []
+    candidates = sorted(_list_candidates(facts), key=_rank)
+    removed: set[tuple[str, ...]] = {(*edge.user, *edge.used) for edge in facts.stated_edges if edge.is_removed}
+    merged: dict[tuple[Application, Target], Dependency] = {}
+    for edge in _without_redundant(candidates):
+        if (*_place(edge.user), *_place(edge.used)) in removed:  # by the owner
+            continue
+        # Of several edges with the same ends, the first stays. It cites the sources of all: cluster, Git or owner.
+        ends = (edge.user, edge.used)
+        first = merged.setdefault(ends, edge)
+        if first.sources != edge.sources:
+            merged[ends] = replace(first, sources=tuple(sorted({*first.sources, *edge.sources})))
+    return Dependencies(merged.values())
+
+
+def _list_candidates(facts: FactSet) -> list[Dependency]:
+    """Return the edges that are seen or stated in each environment. An application that names none is in all."""
     by_environment = defaultdict[str, list[Application]](list)
     everywhere = sorted({name for application in applications(facts) for name in application.environments}) or [""]
     for application in applications(facts):
         for environment in application.environments or everywhere:
             by_environment[environment].append(application)
+    candidates: list[Dependency] = []
     for environment, users in by_environment.items():
         evidence = Evidence(facts, applications(facts), environment)
         for user in users:
             candidates.extend(evidence.list_uses(user))
         candidates += list(_list_added(facts, users, [edge.used for edge in candidates]))
+    return candidates
 
-    removed: set[tuple[str, ...]] = {(*edge.user, *edge.used) for edge in facts.stated_edges if edge.is_removed}
-    tunnelled: set[tuple[Target, Target]] = {(edge.used, edge.user) for edge in candidates if edge.reason == "tunnel"}
-    signed_in = {(edge.user, edge.used) for edge in candidates if edge.reason in ("issuer", "guard")}
-    merged: dict[tuple[Application, Target], Dependency] = {}
-    for edge in sorted(candidates, key=_rank):
+
+def _without_redundant(edges: Sequence[Dependency]) -> Iterator[Dependency]:
+    """Yield the edges, except those that point back to their application, or that another edge explains better."""
+    tunnelled: set[tuple[Target, Target]] = {(edge.used, edge.user) for edge in edges if edge.reason == "tunnel"}
+    signed_in = {(edge.user, edge.used) for edge in edges if edge.reason in ("issuer", "guard")}
+    for edge in edges:
         ends = (edge.user, edge.used)
+        # A tunnel's rules have an application's address, but it's the application that depends on the tunnel.
         is_tunnel_rule = edge.reason == "address" and ends in tunnelled
-        is_lesser = edge.kind in ("database", "cache") and ends in signed_in  # it reads the provider's database, too
-        is_redundant = _is_own(edge) or is_tunnel_rule or is_lesser
-        if is_redundant or (*_place(edge.user), *_place(edge.used)) in removed:
-            continue
-        first = merged.setdefault(ends, edge)
-        if first.sources != edge.sources:
-            merged[ends] = replace(first, sources=tuple(sorted({*first.sources, *edge.sources})))
-    return Dependencies(merged.values())
+        # Signing in at an identity provider says more than also reading that provider's database.
+        is_providers_store = edge.kind in ("database", "cache") and ends in signed_in
+        if not (_is_own(edge) or is_tunnel_rule or is_providers_store):
+            yield edge
 
 
 def _is_own(edge: Dependency) -> bool:

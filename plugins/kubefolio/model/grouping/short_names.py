@@ -50,28 +50,44 @@ _BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
 def add_short_names(
     every: Sequence[Application], renamed: Collection[str], stems: Mapping[str, str] | None = None
 ) -> Iterator[Application]:
-    """Yield the applications with their short names. The names in `renamed` are the owner's, and stay whole."""
+    """Yield the applications with their short names, like `jellyfin` for `attic-media-jellyfin`.
+
+    The names in `renamed` are the owner's, and stay whole. `stems` has the names that ApplicationSets generate, each
+    with what's left without the template's fixed words.
+    """
     stems = stems or {}
-    named = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
-    from_git = [each for each in named if each.gitops or each.declared]
-    full_names = {each.name for each in from_git or named}
-    cluster_words = _find_cluster_words(full_names, _MOST)
+    published = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
+    from_git = [each for each in published if each.gitops or each.declared]
+    full_names = {each.name for each in from_git or published}
+    # A word that begins or ends most names may be the cluster's, so links can leave it out. But it may also be a
+    # team's or a tier's, so pages keep it unless nearly all names have it.
+    likely_words = _find_cluster_words(full_names, _MOST)
     sure_words = set(filterfalse(is_component, _find_cluster_words(full_names, _NEARLY_ALL)))
-    candidates = {each: _list_candidates(each, cluster_words) for each in named if each.name not in renamed}
+    candidates = {each: _list_candidates(each, likely_words) for each in published if each.name not in renamed}
     for application in every:
         if application.name in stems and application.name not in renamed and not application.is_hidden:
             candidates.setdefault(application, set()).add(stems[application.name])
-    claimants = defaultdict[str, set[str]](set)
-    for application in (*named, *candidates):
-        for name in (application.name, *application.former_names, *candidates.get(application, ())):
-            claimants[name].add(application.name)
+    ambiguous = _find_ambiguous_names(published, candidates)
     for application in every:
         names = tuple(sorted(candidates.get(application, ()), key=lambda name: (len(name), name)))
-        sure_names = names if sure_words == cluster_words else _list_candidates(application, sure_words)
-        unique = [name for name in names if len(claimants[name]) == 1]
+        if not names:
+            yield application
+            continue
+        sure_names = names if sure_words == likely_words else _list_candidates(application, sure_words)
+        fit_for_pages = {*sure_names, stems.get(application.name)}
+        unique = [name for name in names if name not in ambiguous]
         shortest = next(iter(unique), "")
-        shown = next((name for name in unique if name in sure_names or name == stems.get(application.name)), "")
-        yield replace(application, shortened=shown, abbreviations=names, shortest=shortest) if names else application
+        shown = next((name for name in unique if name in fit_for_pages), "")
+        yield replace(application, shortened=shown, abbreviations=names, shortest=shortest)
+
+
+def _find_ambiguous_names(published: Iterable[Application], candidates: Mapping[Application, set[str]]) -> set[str]:
+    """Return the full, former and short names that could mean applications with different full names."""
+    claimants = defaultdict[str, set[str]](set)
+    for application in (*published, *candidates):
+        for name in (application.name, *application.former_names, *candidates.get(application, ())):
+            claimants[name].add(application.name)
+    return {name for name, full_names in claimants.items() if len(full_names) > 1}
 
 
 def index_affixes(facts: FactSet) -> dict[str, Sequence[str]]:

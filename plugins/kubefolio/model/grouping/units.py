@@ -1,7 +1,7 @@
 """Divide the objects of each "unit", an Argo CD Application or a Flux object, among applications."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import astuple, replace
 
@@ -93,31 +93,43 @@ class Units:
         return True
 
     def _divide(self, unit: GitopsApplication) -> None:
+        """Divide the workloads of an Argo CD Application or a Flux Kustomization among applications, and record that.
+
+        A workload goes to the application that Git has for it, else where the grouping rules put it, else it stays.
+        """
         whole = self._wholes[identify(unit)]
         division = _Division(unit)
-        for child in unit.objects:
-            release = self._wholes.get((child.kind, child.namespace, child.name))
-            is_other_release = release is not whole and child.kind in RELEASE_KINDS
-            if release and is_other_release and self._may_run(release):
-                division.add(release)
-        is_step = unit.kind == "Kustomization" or bool(division.drafts)
+        for release in self._list_child_releases(unit):
+            division.add(release)
         applied = list(self._members.list_applied(unit))
-        parts = [whole.make_declared_part(declared) for declared in self._in_git[f"{unit.kind}/{unit.name}"]]
-        if not (is_step or parts) and len(applied) <= 1:
-            return
-        for part in parts:
+        parts_in_git = [whole.make_declared_part(declared) for declared in self._in_git[f"{unit.kind}/{unit.name}"]]
+        for part in parts_in_git:
             division.add(part)
+        # A step, like a Kustomization called `apps`, applies applications, and needn't be one itself.
+        is_step = unit.kind == "Kustomization" or bool(division.drafts)
+        if not is_step and len(applied) <= 1:
+            return
 
         unsettled = [key for key in applied if not division.settle(key, self._members.describe(key).instance)]
-        name = "" if parts else unit.name  # Git has decided that it's no application
-        is_private = ALIASED.search(f"{whole.namespace}/{unit.name}")  # it's too late to give its parts aliases
-        if self._record.exists or not is_private:
-            parts += self._apply_rules(division, unsettled, name, is_step=is_step or bool(parts))
+        name = "" if parts_in_git else unit.name  # if Git has divided it, no part takes its name
+        # Once a private name has an alias, it's too late to give new parts theirs. Only recorded groups are safe then.
+        is_private = ALIASED.search(f"{whole.namespace}/{unit.name}")
+        may_group = self._record.exists or not is_private
+        parts_by_rules = self._apply_rules(division, unsettled, name, is_step=is_step) if may_group else []
         division.kept.update(key for key in applied if key not in division.by_member)
         if division.drafts:
             whole.is_divided = not division.kept
             self._divisions[identify(unit)] = division
-            self._parts += division.narrow(parts)
+            self._parts += division.narrow([*parts_in_git, *parts_by_rules])
+
+    def _list_child_releases(self, unit: GitopsApplication) -> Iterator[Draft]:
+        """Yield the HelmReleases and Applications that a unit applies, other than itself, if they may run pods."""
+        whole = self._wholes[identify(unit)]
+        for child in unit.objects:
+            release = self._wholes.get((child.kind, child.namespace, child.name))
+            is_other_release = release is not whole and child.kind in RELEASE_KINDS
+            if release and is_other_release and self._may_run(release):
+                yield release
 
     def _apply_rules(self, division: "_Division", keys: Sequence[Key], name: str, *, is_step: bool) -> list[Draft]:
         """Assign these objects to applications by the grouping rules, and return the applications that this creates."""
