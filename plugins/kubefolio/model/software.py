@@ -190,7 +190,7 @@ class SoftwareCatalogue:
     def _find_by_name_alone(
         self, name: str, of_charts: Sequence[Software | None], of_images: Mapping[str, Software | None]
     ) -> Software | None:
-        """Return the software called like an application, apart from `-system` and a stage, unless it runs another."""
+        """Return Longhorn for `longhorn`, `longhorn-system` or `longhorn-prod`, unless charts or images rule it out."""
         bare = "-".join(word for word in name.removesuffix("-system").split("-") if word not in _STAGES)
         spelling = name if plain(name) in self.by_name else bare
         named = self.by_name.get(plain(spelling))

@@ -146,7 +146,7 @@ def _find_package(draft: Draft, *, has_own_account: bool) -> _Package | None:
     charts = [chart for chart in list_charts(draft) if chart.repository and _is_program_chart(chart, draft)]
     images = _list_public_images(draft)
     is_only_a_database = is_store(draft.name) and len(images) == 1
-    if not is_only_a_database:  # elsewhere, a database or an exporter just serves the program
+    if not is_only_a_database:  # a database or an exporter beside the program doesn't identify it
         images = [image for image in images if not is_companion(image.name, draft.name)]
     if len(charts) > 1:
         return None

@@ -176,9 +176,10 @@ class Backups:
         return None
 
     def _list_last_runs(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> list[BackupRun]:
-        """Return the last run of each schedule that covers a PVC's namespace or has saved it, the newest first."""
+        """Return the last run of each schedule that covers a PVC's namespace or saves the PVC, the newest first."""
         last_runs: dict[str, BackupRun] = {}
-        schedules = {copy.by for copy in copies if copy.crons != ()}  # an alias doesn't match a schedule's pattern
+        # A private namespace's alias doesn't match a schedule's patterns, so also go by who made its backups.
+        schedules = {copy.by for copy in copies if copy.crons != ()}
         for run in self._runs:
             if run.by not in last_runs and (run.by in schedules or run.covers(claim.namespace)):
                 last_runs[run.by] = run

@@ -111,8 +111,8 @@ class Units:
             return
 
         unsettled = [key for key in applied if not division.settle(key, self._members.describe(key).instance)]
-        name = "" if parts_in_git else unit.name  # if Git has divided it, no part takes its name
-        # Once a private name has an alias, it's too late to give new parts theirs. Only recorded groups are safe then.
+        name = "" if parts_in_git else unit.name  # if Git has divided it, the rules name no part after it
+        # After redaction, new parts of a private unit can't get aliases, so only groups recorded before it are used.
         is_private = ALIASED.search(f"{whole.namespace}/{unit.name}")
         may_group = self._record.exists or not is_private
         parts_by_rules = self._apply_rules(division, unsettled, name, is_step=is_step) if may_group else []

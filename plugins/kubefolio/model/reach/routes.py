@@ -220,11 +220,11 @@ class RouteJudge:
         `has_record` says that the host's DNS record points to a Cloudflare Tunnel.
         """
         tunnels = self._wiring.tunnels
-        # Without rules, the DNS record is proof enough. But that of a tunnel without replicas leads nowhere.
+        # The DNS record is proof enough if rules are unknown or no tunnel is seen. One scaled to zero serves nothing.
         lacks_rules = tunnels.hidden or not (tunnels.readable or tunnels.has_stopped)
         if has_record and lacks_rules:
             yield Way("internet", hops=() if tunnels.readable else tunnels.sole_hop)
-        # A tunnel in another cluster can reach a private address of this one.
+        # A tunnel in another cluster sends this host to an address that may be this cluster's.
         if host and host in self._wiring.forwarded_elsewhere:
             yield Way("unknown", reason=UNCLEAR_TARGET)
         entrance = attachment.entrance

@@ -150,13 +150,13 @@ class Survey:
         """Return the network paths that may reach a Service from outside the cluster without a route."""
         name = Untrusted(f"{service.namespace}/{service.name}")
         is_owned_by_gateway = service.owner and service.owner.kind == "Gateway"
-        # The Service of a Gateway or an ingress controller is as exposed as the routes behind it.
+        # The Service of a Gateway or an ingress controller is also public if any route through it is.
         if place_of(service) in self._entrances_by_service or is_owned_by_gateway:
             return [*self._list_entrance_ways(service, name), *_list_tailnet_ways(service, name)]
         return [*self._list_direct_ways(service, name), *self._list_tunnel_ways(service, name)]
 
     def _list_direct_ways(self, service: Service, name: Untrusted) -> Iterator[Way]:
-        """Yield the path to a Service by its load balancer, node port or tailnet, as `exposure` corrects it."""
+        """Yield the path to a Service by an external address, a node port or a tailnet, as `exposure` corrects it."""
         names = list_names("service", name)
         observed = self._ports.of_service(service)
         if observed.through == "nodes":
@@ -176,7 +176,7 @@ class Survey:
             if not rules:
                 continue
             hosts = tuple(rule.host for rule in rules if rule.host)
-            # A link to the bare host only works if a rule forwards all of its paths, by HTTP or HTTPS.
+            # A link to the bare host is only sure to work if a rule forwards all of its paths, by HTTP or HTTPS.
             with_page = {rule.host for rule in rules if rule.tls is not None and not rule.has_path}
             unlinked = tuple(host for host in hosts if host not in with_page)
             hops = (tunnel.hop, hop("Service", service))

@@ -98,7 +98,7 @@ def _list_of_services(scope: Scope) -> Iterator[_Entry]:
 
 
 def _index_way_owners(scope: Scope) -> dict[Way, tuple[ApplicationId, ...]]:
-    """Return the network paths to Services. Git may lack the Service, so there each comes with its application."""
+    """Return the network paths to Services; from Git, each with its application, as the Service may not be in Git."""
     if scope.git:
         return {way: (key,) for key, application in scope.applications.items() for way in application.ways}
     return {way: () for service in seen(scope.facts.services) for way in service.ways}
@@ -131,13 +131,13 @@ def _list_of_route(scope: Scope, route: Route) -> Iterator[_Entry]:
         subject = scope.describe(
             (route.kind, route.namespace, route.name), services, audience="public" if served[place] else "audit"
         )
-        # Two weighted subsets of one Service would list it twice.
+        # List each port of a Service once, however many rules name it, and with whatever weights.
         unweighted = dict.fromkeys(Target(target.backend, target.port) for target in targets)
         yield _Entry(subject, route.kind, place, served[place], list(unweighted), is_guess, is_web)
 
 
 def _list_served_places(scope: Scope, route: Route) -> Iterator[tuple[_Place, RoutePath, ServedRule]]:
-    """Yield each host and path that a controller serves. In a cluster, not one that has lost all its backends."""
+    """Yield each host and path that a controller serves. If a cluster was read, skip those with no working backend."""
     for served in route.served_rules or _assume_rules(route):
         for place, path in _list_places(route, served.rule, served.way.hosts):
             is_dropped = path.targets and not any(target.backend in served.rule.backends for target in path.targets)

@@ -141,7 +141,7 @@ def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRu
 
 def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Workload, direction: Direction) -> Isolation:
     """Return how these policies isolate a workload, or raise NotReadError if something unread could change that."""
-    if workload.host_network:  # network policies don't apply there
+    if workload.host_network:  # most network plugins apply no policies to such pods
         return Isolation(beyond=True)
     selecting, maybe_selecting = _match_selectors(policies, labels_of(workload))
     # A Cilium deny rule wins over whatever other policies allow.
@@ -174,7 +174,7 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
 
 
 def _match_selectors(policies: Iterable[Policy], labels: Labels) -> tuple[list[Policy], list[Policy]]:
-    """Return the policies that select a pod, and those that may: they select by Cilium's labels that weren't read."""
+    """Return the policies that select a pod, and those that may, since they ask for a Cilium label we don't know."""
     selecting = []
     maybe_selecting = []
     for policy in policies:
