@@ -1,7 +1,7 @@
 """What CrowdSec and its bouncers count. The counters have different units and overlap, so they're never added."""
 
 from collections import defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -54,33 +54,44 @@ def _count(name: str, title: str, definition: str) -> Measure:
     return replace(measure, compute=partial(count_until_stopped, measure.compute, query=BY_ID[name]))
 
 
+def _list_day_ends(sampled_at: Collection[datetime], now: datetime | None) -> list[datetime]:
+    """Return the ends of the last 7 periods of 24 hours, in step with the hourly samples; the newest first."""
+    first = min(sampled_at)
+    # The present value is between two steps, and has no counterpart a day earlier.
+    last = max(at for at in sampled_at if not (at - first) % _HOUR)
+    silence = (now or last) - last
+    if silence > 2 * _HOUR:  # the days go on after a counter has stopped
+        last += silence // _HOUR * _HOUR
+    return [last - timedelta(days=days) for days in range(_DAYS)]
+
+
 def _count_days(facts: FactSet) -> Value | Windowed:
-    """Return on how many of the last days a counter rose. A day without data isn't a day without blocks."""
-    highest = defaultdict[datetime, float](float)
+    """Return on how many of the last 7 days CrowdSec blocked traffic. A day without data isn't a day without blocks."""
+    blocks = defaultdict[datetime, float](float)  # the highest increase of any counter in the 24 hours before
     counters = set()
     for query in BLOCKS:
         for series in known_answer(facts, query).known:
             counters.add(query.id)
             for point in series.points:
-                highest[point.at] = max(highest[point.at], point.value)
+                blocks[point.at] = max(blocks[point.at], point.value)
     is_down = _is_down(facts)
-    if not highest:
+    if not blocks:
         return _mark_stopped(0) if is_down else NO_SERIES
-    first = min(highest)
-    last = max(at for at in highest if not (at - first) % _HOUR)  # the present value has no counterpart a day earlier
-    silence = (facts.queries.origin.observed_at or last) - last
-    if silence > 2 * _HOUR:
-        last += silence // _HOUR * _HOUR
-    ends = [last - timedelta(days=days) for days in range(_DAYS)]
-    days_with_blocks = sum(highest.get(end, 0) > 0 for end in ends)
-    unknown = sum(end not in highest and not (is_down and end > max(highest)) for end in ends)
-    # On the day on which a counter begins, it may have had no time to rise.
-    unknown += sum(highest.get(end) == 0 and earlier not in highest for end, earlier in pairwise(ends))
-    if days_with_blocks < _DAYS and counters == {_APPSEC}:
+
+    ends = _list_day_ends(blocks, facts.queries.origin.observed_at)
+    days_with_blocks = sum(blocks.get(end, 0) > 0 for end in ends)
+    # If CrowdSec is down, the days after its last sample count as days without blocks.
+    ends_while_running = [end for end in ends if end <= max(blocks)] if is_down else ends
+    unknown = sum(end not in blocks for end in ends_while_running)
+    # On the day on which a counter begins, it may have had no time to rise: VictoriaMetrics answers 0 for it.
+    unknown += sum(blocks.get(end) == 0 and earlier not in blocks for end, earlier in pairwise(ends))
+
+    if days_with_blocks < _DAYS and counters == {_APPSEC}:  # a bouncer in stream mode bans without any counter
         return _UNCOUNTED if unknown else _BANS_UNCOUNTED
     if not unknown:
         return days_with_blocks
-    if days_with_blocks + unknown == _DAYS:
+    may_have_blocked_daily = days_with_blocks + unknown == _DAYS
+    if may_have_blocked_daily:
         return _UNCOUNTED
     qualifier = trn("with no data for {count} day", "with no data for {count} days", unknown)
     return Windowed(days_with_blocks, None, "", Bounds(days_with_blocks, days_with_blocks + unknown), qualifier)

@@ -19,6 +19,7 @@ from kubefolio.facts.past.backup_history import (
     DAYS,
     LAST_RUN_AT,
     MISSED_UNTIL,
+    Runs,
     read_last_restore,
     read_runs,
     read_time,
@@ -170,35 +171,52 @@ def _measure_recovery_point(
     return Windowed(minutes, None, "", Bounds(max(minutes, least), most), qualifier, range_qualifier=longest)
 
 
+def _index_runs_by_age(record: Values, today: date) -> dict[int, Runs]:
+    """Return the backups of each day that had any, by how many days ago that was; the newest first."""
+    days = {age: read_runs(record, today - timedelta(days=age)) for age in range(DAYS)}
+    return {age: runs for age, runs in days.items() if runs and any(runs)}
+
+
+def _find_long_pauses(ages_in_days: Iterable[int], idle: timedelta) -> tuple[list[timedelta], timedelta]:
+    """Return the unusually long pauses between backups or since the last (`idle`), and the shortest usual pause."""
+    pauses = [timedelta(days=older - newer) for newer, older in pairwise(ages_in_days)] or [timedelta(days=1)]
+    usual = [pause for pause in pauses if pause <= _WEEKEND * median_high(pauses)]
+    return [pause for pause in (idle, *pauses) if pause > max(usual) + _LATE], min(usual)
+
+
 def _measure_success(recorded: Values | None, facts: FactSet) -> Windowed | Missing:
+    """Return the share of Velero's backups that completed in 30 days; a range if scheduled ones seem to be skipped."""
     now = _find_time(facts.backups)
     record = record_backups(facts, recorded)
-    by_age = {age: runs for age in range(DAYS) if (runs := read_runs(record, now.date() - timedelta(days=age)))}
-    by_age = {age: runs for age, runs in by_age.items() if any(runs)}
-    if not by_age:
+    runs_by_age = _index_runs_by_age(record, now.date())
+    if not runs_by_age:
         return facts.backups.gap() or _NO_BACKUP
-    ended = sum(map(sum, by_age.values()))
-    rate = sum(runs.completed for runs in by_age.values()) / ended
-    start = now.replace(hour=0, minute=0, second=0) - timedelta(days=DAYS - 1)
-    first = read_time(record, COUNTED_FROM) or now - timedelta(days=len(by_age))
-    since = read_time(record, MISSED_UNTIL) or first
-    covered = _WINDOW if since <= start else max(now - since, timedelta())
-    if any(runs.failed for age, runs in by_age.items() if age > (now.date() - since.date()).days):
+    ended_per_day = [runs.completed + runs.failed for runs in runs_by_age.values()]
+    ended = sum(ended_per_day)
+    rate = sum(runs.completed for runs in runs_by_age.values()) / ended
+
+    window_start = now.replace(hour=0, minute=0, second=0) - timedelta(days=DAYS - 1)
+    counted_from = read_time(record, COUNTED_FROM) or now - timedelta(days=len(runs_by_age))
+    # With a short TTL, Velero may delete a backup before any collection has seen it.
+    all_seen_since = read_time(record, MISSED_UNTIL) or counted_from
+    covered = _WINDOW if all_seen_since <= window_start else max(now - all_seen_since, timedelta())
+    covered_days = (now.date() - all_seen_since.date()).days
+    has_earlier_failure = any(runs.failed for age, runs in runs_by_age.items() if age > covered_days)
+    if has_earlier_failure:  # it counts too, so the rate isn't that of the covered days alone
         return Windowed(rate, covered, "", qualifier=tr("of the {count} backups seen before they expired", count=ended))
-    success = qualify_value(rate, covered, _WINDOW, age=now - first)
-    idle = now - (read_time(record, LAST_RUN_AT) or now - timedelta(days=min(by_age)))
-    counted = [age for age in by_age if age <= (now.date() - first.date()).days]
-    pauses = [timedelta(days=older - newer) for newer, older in pairwise(counted)] or [timedelta(days=1)]
-    usual = [pause for pause in pauses if pause <= _WEEKEND * median_high(pauses)]
-    skipped = [pause for pause in (idle, *pauses) if pause > max(usual) + _LATE]
-    if skipped:  # the runs that never began might all have failed
-        runs_per_pause = max(map(sum, by_age.values()))
-        due = ended + runs_per_pause * sum(ceil(pause / min(usual)) for pause in skipped)
-        qualifier = tr("with no backup for {time}", time=describe_minutes(max(skipped) / _MINUTE))
-        seen_share = min(1, covered / (success.age or _WINDOW))
-        bounds = Bounds(rate * ended / due * seen_share, rate)
-        return replace(success, bounds=bounds, qualifier=qualifier, form="range", range_qualifier="")
-    return success
+    success = qualify_value(rate, covered, _WINDOW, age=now - counted_from)
+
+    last_run_at = read_time(record, LAST_RUN_AT) or now - timedelta(days=min(runs_by_age))
+    counted_ages = [age for age in runs_by_age if age <= (now.date() - counted_from.date()).days]
+    long_pauses, interval = _find_long_pauses(counted_ages, idle=now - last_run_at)
+    if not long_pauses:
+        return success
+    # A run that never began leaves no Backup. For the lower bound, those and the unseen ones have all failed.
+    most_skipped = max(ended_per_day) * sum(ceil(pause / interval) for pause in long_pauses)
+    qualifier = tr("with no backup for {time}", time=describe_minutes(max(long_pauses) / _MINUTE))
+    seen_share = min(1, covered / (success.age or _WINDOW))
+    lowest_rate = rate * ended / (ended + most_skipped) * seen_share
+    return replace(success, bounds=Bounds(lowest_rate, rate), qualifier=qualifier, form="range", range_qualifier="")
 
 
 def _measure_restore_age(recorded: Values | None, facts: FactSet) -> Windowed:
