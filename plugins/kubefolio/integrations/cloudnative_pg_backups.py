@@ -279,32 +279,41 @@ class _History:
         return database.recoverable_since if isinstance(database.recoverable_since, datetime) else None
 
     def of(self, database: Database) -> Iterator[_Attempt]:
+        """Yield a Cluster's completed and failed backups: from its status, its ObjectStore's, and its Backups."""
         store = self._stores.get((database.namespace, str(database.object_store)))
-        built_in = agree_on([database.destination])
         runs = self._runs[database.namespace, database.name]
-        if self._has_moved_to_plugin(database):  # nothing updates the status, or removes the built-in Backups
+        if self._has_moved_to_plugin(database):
+            # After a move to the Barman Cloud plugin, nothing updates the status, or removes the built-in Backups.
             runs = [run for run in runs if run.method in ("plugin", "volumeSnapshot")]
         else:
-            yield from _read_status(database, built_in)
+            yield from _read_status(database, agree_on([database.destination]))
         server = str(database.server or database.name)
         folder = _add_server(store.store, server) if store and store.store else None
         if store:
             yield from _read_window(store, server, folder)
-        by_method: dict[str, Destination] = {
-            "plugin": store.destination if store else "unknown",
-            "volumeSnapshot": "snapshot",
-        }
         for run in runs:
-            time = run.completed_at or run.created_at
-            if time and run.phase == "completed":
-                # The plugin's Backup doesn't name its folder, and a restored database usually gets another one.
-                is_own = not database.created_at or time >= database.created_at
-                is_elsewhere = run.method == "plugin" and self._is_in_former_folder(database, run.created_at or time)
-                place = folder if run.method == "plugin" and is_own and not is_elsewhere else run.store
-                destination: Destination = "unknown" if is_elsewhere else by_method.get(run.method, built_in)
-                yield _Attempt(time, Reference.to("Backup", run), destination, place, is_elsewhere)
-            elif time and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
-                yield _Attempt(time, Reference.to("Backup", run), None)
+            ended_at = run.completed_at or run.created_at
+            if ended_at and run.phase == "completed":
+                yield self._locate_run(database, run, ended_at, folder)
+            elif ended_at and run.phase in ("failed", "walArchivingFailing", "invalid backup definition"):
+                yield _Attempt(ended_at, Reference.to("Backup", run), destination=None)
+
+    def _locate_run(
+        self, database: Database, run: DatabaseBackupRun, ended_at: datetime, folder: Store | None
+    ) -> _Attempt:
+        """Return a completed Backup with the place of its data. `folder` is where the plugin writes today."""
+        backup = Reference.to("Backup", run)
+        if run.method == "volumeSnapshot":
+            return _Attempt(ended_at, backup, "snapshot", run.store)
+        if run.method != "plugin":
+            return _Attempt(ended_at, backup, agree_on([database.destination]), run.store)
+        if self._is_in_former_folder(database, run.created_at or ended_at):
+            return _Attempt(ended_at, backup, "unknown", run.store, is_in_former_folder=True)
+        store = self._stores.get((database.namespace, str(database.object_store)))
+        destination: Destination = store.destination if store else "unknown"
+        # The plugin's Backup doesn't name its folder, and a restored database usually gets another one.
+        predates_cluster = database.created_at and ended_at < database.created_at
+        return _Attempt(ended_at, backup, destination, run.store if predates_cluster else folder)
 
 
 def _add_server(store: Store, server: str) -> Store:
@@ -375,45 +384,46 @@ def _name_database(claim: VolumeClaim) -> str:
 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
-    """Yield the backups of a database for each of its claims."""
+    """Yield a Cluster's completed backups for each of its claims, and a doubt where they're unread or may not apply."""
     history = _History(facts)
     drivers = {volume.name: volume.driver for volume in seen(facts.volumes)}
     for claim, database in _list_claims(facts):
         gap = find_gap(facts.database_backup_runs, facts.object_stores, namespace=claim.namespace)
+        # An older kubefolio didn't record these kinds. That only matters if the Cluster is set up for backups.
         if gap and (database.archives or gap.cause != "not-recorded"):
             yield BackupDoubt(gap, claim.namespace, claim.name)
-        crons = {each: _list_crons(facts, database, of_snapshots=each) for each in (True, False)}
+        snapshot_crons = _list_crons(facts, database, of_snapshots=True)
+        archive_crons = _list_crons(facts, database, of_snapshots=False)
         first_point = history.find_first_point(database)
         for attempt in history.of(database):
-            destination = attempt.destination
-            if destination == "snapshot":
-                if gap := facts.volumes.gap():
-                    yield BackupDoubt(gap, claim.namespace, claim.name)
-                    continue
-                destination = locate_snapshot(drivers.get(claim.volume, ""))
-            if destination:
-                is_with_archive = destination == history.locate_archive(database) and not attempt.is_in_former_folder
-                replays_until = _find_archive_end(facts, database, attempt.at) if is_with_archive else None
-                archiving = database.wal_archiving if is_with_archive and database.ready else None
-                is_archiving = archiving and archiving.works and archiving.timeout_s
-                copy = BackupCopy(
-                    by=f"{TOOL} {database.name}",
-                    last=attempt.at,
-                    tool=TOOL,
-                    claim=(claim.namespace, claim.name),
-                    evidence=(attempt.shown_by,),
-                    destination=destination,
-                    is_by_name=False,  # a new replica has the same data
-                    replays_until=replays_until,
-                    replays_since=archiving.since if archiving and is_archiving else None,
-                    name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
-                    store=attempt.store,
-                    is_snapshot=attempt.destination == "snapshot",
-                    crons=crons[attempt.destination == "snapshot"],
-                    recoverable_since=first_point if is_with_archive else None,
-                )
-                is_older = database.created_at and attempt.at < database.created_at
-                yield BackupDoubt(_OLDER, claim.namespace, claim.name, copy) if is_older else copy
+            if not attempt.destination:  # it failed
+                continue
+            is_snapshot = attempt.destination == "snapshot"
+            if is_snapshot and (volumes_gap := facts.volumes.gap()):  # only the CSI driver tells where it's kept
+                yield BackupDoubt(volumes_gap, claim.namespace, claim.name)
+                continue
+            destination = locate_snapshot(drivers.get(claim.volume, "")) if is_snapshot else attempt.destination
+            # Point-in-time recovery needs both the backup and the WAL that followed it.
+            is_kept_with_wal = destination == history.locate_archive(database) and not attempt.is_in_former_folder
+            copy = BackupCopy(
+                by=f"{TOOL} {database.name}",
+                last=attempt.at,
+                tool=TOOL,
+                claim=(claim.namespace, claim.name),
+                evidence=(attempt.shown_by,),
+                destination=destination,
+                is_by_name=False,  # a new replica has the same data
+                replays_until=_find_archive_end(facts, database, attempt.at) if is_kept_with_wal else None,
+                replays_since=_find_archive_start(database) if is_kept_with_wal else None,
+                name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
+                store=attempt.store,
+                is_snapshot=is_snapshot,
+                crons=snapshot_crons if is_snapshot else archive_crons,
+                recoverable_since=first_point if is_kept_with_wal else None,
+            )
+            # A Cluster that was created again under the same name may have other data.
+            predates_cluster = database.created_at and attempt.at < database.created_at
+            yield BackupDoubt(_OLDER, claim.namespace, claim.name, copy) if predates_cluster else copy
 
 
 def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tuple[str, ...] | None:
@@ -422,6 +432,14 @@ def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tu
     schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
     own = (each for each in schedules if each.database == database.name)
     return tuple(each.cron for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots)
+
+
+def _find_archive_start(database: Database) -> datetime | None:
+    """Return since when WAL is archived regularly and without a failure. Only a running instance reports."""
+    archiving = database.wal_archiving
+    if database.ready and archiving and archiving.works and archiving.timeout_s:
+        return archiving.since
+    return None
 
 
 def _find_archive_end(facts: FactSet, database: Database, backed_up_at: datetime) -> datetime | None:

@@ -136,28 +136,42 @@ def _parse_parent(gateway: str) -> ParentRef:
 
 
 def _attach(facts: FactSet, route: Route, parent: ParentRef) -> Sequence[Attachment | Detachment]:
-    name = f"{parent.namespace}/{parent.name}"
-    is_set = parent.kind.endswith("ListenerSet")
-    listener_set = _index_listener_sets(facts).get(name) if is_set else None
-    if listener_set:
-        name = listener_set.gateway
-    gateway = index_gateways(facts).get(name) if listener_set or not is_set else None
+    """Return where one of a route's `parentRefs` serves its rules, or why it doesn't."""
+    parent_name = f"{parent.namespace}/{parent.name}"
+    names_listener_set = parent.kind.endswith("ListenerSet")  # or the experimental XListenerSet
+    listener_set = _index_listener_sets(facts).get(parent_name) if names_listener_set else None
+    lacks_listener_set = names_listener_set and not listener_set
+    gateway_name = listener_set.gateway if listener_set else parent_name
+    gateway = None if lacks_listener_set else index_gateways(facts).get(gateway_name)
 
+    # A route for a Service, or at one of Istio's waypoints, steers traffic inside the mesh and lets none in.
     if parent.kind in ("Service", "ServiceEntry") or (gateway and gateway.is_waypoint):
         return [Detachment(route, IN_MESH, is_mistake=False)]
+    # `accepted` is the condition in the status, and None if no controller has reported it.
     if parent.accepted is False or (listener_set and listener_set.accepted is False):
         return [Detachment(route, REFUSED)]
-    if gateway is None:
-        if parent.kind == "Gateway" and not parent.accepted and not facts.gateways.gap():
-            return [Detachment(route, NO_GATEWAY)]
-        unread = Entrance("gateway", name, could_have=partial(_is_named_after, name))
-        # Traefik's chart makes this Gateway, with a listener for each entry point and of its name.
-        served = frozenset({parent.section}) if parent.section and parent.name == "traefik-gateway" else WEB
-        return [Attachment(route, rule, unread, route.tls or None, ports=served) for rule in list_rules(route)]
+    if gateway:
+        return _attach_to_gateway(route, parent, gateway, listener_set, _index_entrances(facts)[gateway_name])
+    # A Gateway is only known to be missing if all were read, and no controller has accepted the route for it.
+    if parent.kind == "Gateway" and not parent.accepted and not facts.gateways.gap():
+        return [Detachment(route, NO_GATEWAY)]
+    return _attach_to_unread(route, parent, gateway_name)
 
+
+def _attach_to_unread(route: Route, parent: ParentRef, gateway_name: str) -> list[Attachment]:
+    """Attach all rules of a route to a parent that may exist, but whose listeners aren't known."""
+    entrance = Entrance("gateway", gateway_name, could_have=partial(_is_named_after, gateway_name))
+    # Traefik's chart makes this Gateway, with a listener for each entry point and of its name.
+    ports = frozenset({parent.section}) if parent.section and parent.name == "traefik-gateway" else WEB
+    return [Attachment(route, rule, entrance, route.tls or None, ports=ports) for rule in list_rules(route)]
+
+
+def _attach_to_gateway(
+    route: Route, parent: ParentRef, gateway: Gateway, listener_set: ListenerSet | None, entrance: Entrance
+) -> Sequence[Attachment | Detachment]:
+    """Attach a route to the listeners that allow it: those of the ListenerSet that it names, or else the Gateway's."""
     offered = (listener_set or gateway).listeners
     listeners = [listener for listener in offered if _allows(listener, route, parent)]
-    entrance = _index_entrances(facts)[name]
     attachments = attach_to_listeners(route, route.hosts, entrance, listeners, offered)
     if not attachments and parent.accepted:  # the controller knows better
         ports = tuple(listener.port for listener in offered if listener.name == parent.section)

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 import msgspec
 
@@ -110,21 +110,25 @@ def total(field: str) -> Conversion:
 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
-    """Yield the last backup of each claim. It only counts while its backup target is available."""
+    """Yield the last backup of each PersistentVolumeClaim; as a doubt unless its BackupTarget is available."""
     all_targets = seen(facts.longhorn_backup_targets)
     volumes = index_volumes(facts)
     jobs = [job for job in seen(facts.longhorn_jobs) if job.task in COPIES]
-    elsewhere = {volume.name for volume in seen(facts.volumes) if volume.driver != DRIVER}
-    once_claimed = {(volume.claim_namespace, volume.claim) for volume in volumes.values() if volume.last_backup_at}
+    of_other_drivers = {volume.name for volume in seen(facts.volumes) if volume.driver != DRIVER}
+    backed_up_claims = {(volume.claim_namespace, volume.claim) for volume in volumes.values() if volume.last_backup_at}
     for claim in seen(facts.volume_claims):
         volume = volumes.get(claim.volume)
-        if volume is None and claim.volume not in elsewhere and (claim.namespace, claim.name) in once_claimed:
-            yield BackupDoubt(_NO_HANDLE, claim.namespace, claim.name)
-        if volume is None or volume.last_backup_at is None:
+        if volume is None:
+            # A Longhorn volume that names this claim may be that of an earlier claim with the same name.
+            if claim.volume not in of_other_drivers and (claim.namespace, claim.name) in backed_up_claims:
+                yield BackupDoubt(_NO_HANDLE, claim.namespace, claim.name)
+            continue
+        if volume.last_backup_at is None:
             continue
         targets = [target for target in all_targets if volume.backup_target in ("", target.name)]
-        crons = tuple(str(job.cron) for job in jobs if _covers(job, volume))
         is_available = any(target.available for target in targets)
+        # A BackupTarget that isn't listed is gone, unless the list couldn't be read.
+        why_unread = None if targets else facts.longhorn_backup_targets.gap()
         copy = BackupCopy(
             by="Longhorn",  # the volume doesn't say which job made it, if any did
             last=volume.last_backup_at,
@@ -135,11 +139,19 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             is_by_name=False,
             name=volume.last_backup,
             store=targets[0].store if len(targets) == 1 else None,
-            crons=crons if crons or not facts.longhorn_jobs.gap() else None,
-            is_unreachable=not is_available if targets else not facts.longhorn_backup_targets.gap(),
+            crons=_list_crons(facts, jobs, volume),
+            is_unreachable=not is_available and not why_unread,
         )
-        reason = UNAVAILABLE if targets else facts.longhorn_backup_targets.gap() or UNAVAILABLE
-        yield copy if is_available else BackupDoubt(reason, claim.namespace, claim.name, copy)
+        if is_available:
+            yield copy
+        else:
+            yield BackupDoubt(why_unread or UNAVAILABLE, claim.namespace, claim.name, copy)
+
+
+def _list_crons(facts: FactSet, jobs: Sequence[LonghornJob], volume: LonghornVolume) -> tuple[str, ...] | None:
+    """Return the schedules of the RecurringJobs that cover a volume; None if only unread ones might."""
+    crons = tuple(str(job.cron) for job in jobs if _covers(job, volume))
+    return crons if crons or not facts.longhorn_jobs.gap() else None
 
 
 def _list_schedules(facts: FactSet) -> Iterator[Schedule]:

@@ -116,26 +116,33 @@ def _is_uncalled(line: str, key: str) -> bool:
 
 
 def _search_mapping(settings: Mapping[str, object], namespace: str, key: str) -> Iterator[Mention]:
-    if settings.get("enabled") in (False, "false") or any(keys <= settings.keys() for keys in _WATCHED):
+    """Yield the Services and hosts that a YAML mapping under `key` calls.
+
+    A key tells whether its value is a host, a URL or a Secret. A vague one takes its meaning from what's around it.
+    """
+    if settings.get("enabled") in (False, "false"):
         return
-    if settings.get("name") == "rewrite" and settings.keys() & {"parameters", "configBlock"}:  # in CoreDNS's chart
+    if any(keys <= settings.keys() for keys in _WATCHED):  # a scrape job or a probe doesn't depend on its target
         return
+    if settings.get("name") == "rewrite" and settings.keys() & {"parameters", "configBlock"}:
+        return  # a plugin in CoreDNS's chart, which answers with the target and doesn't call it
     for child_key, value in settings.items():
-        if child_key == "value":
-            label = str(settings.get("name", key))
-        elif child_key == "name" and key and _SECRET_KEY.search(key):
-            label = key
-        elif child_key == "name" and settings.get("type") == "secret":  # a volume of app-template
-            label = "secret"
+        if child_key == "value":  # as in `env: [{name: DB_HOST, value: postgres}]`
+            effective_key = str(settings.get("name", key))
+        elif child_key == "name" and key and _SECRET_KEY.search(key):  # as in `secretKeyRef: {name: db-app}`
+            effective_key = key
+        elif child_key == "name" and settings.get("type") == "secret":  # a volume of the chart app-template
+            effective_key = "secret"
         elif isinstance(value, str) and (child_key == "url" or (child_key == "server" and find_known(key))):
-            label = f"{key}_{child_key}"
-        elif child_key == "parameters" and settings.get("name") == "forward":  # in CoreDNS's chart
-            label = "servers"
+            effective_key = f"{key}_{child_key}"  # `keycloak: {url: ...}` says whose it is, like `KEYCLOAK_URL`
+        elif child_key == "parameters" and settings.get("name") == "forward":  # upstream resolvers in CoreDNS's chart
+            effective_key = "servers"
         else:
-            label = str(child_key)
-        if isinstance(value, dict) and label.lower().endswith("password"):  # it names the Secret that has it
-            label = "secret"
-        yield from find_mentions(value, namespace, label.lower())
+            effective_key = str(child_key)
+        # Passwords are skipped, but a mapping in place of one names the Secret that has it.
+        if isinstance(value, dict) and effective_key.lower().endswith("password"):
+            effective_key = "secret"
+        yield from find_mentions(value, namespace, effective_key.lower())
 
 
 def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
