@@ -237,21 +237,33 @@ def _name_after_place(families: Sequence[Family], namespace: str) -> Iterator[Fa
 
 
 def _is_one_unit(families: Sequence[Family], unit: str, *, is_step: bool) -> bool:
-    """Return whether a unit is one application. With a name of its own it is, unless its contents say otherwise."""
+    """Return whether all that an Argo CD Application or a Flux Kustomization called `unit` applies is one application.
+
+    A family is workloads that belong together; a main one is no database, job or worker. `is_step` says that the
+    unit is a stage of the rollout, so that being in it is weaker evidence.
+    """
     mains = list_mains(families)
-    if is_collection(unit):
-        return not is_step and len(mains or [family for family in families if family.is_store]) <= 1
+    if is_collection(unit):  # a name like `apps` or `infra-controllers` ties nothing together
+        candidates = mains or [family for family in families if family.is_store]
+        return not is_step and len(candidates) <= 1
     if len(families) == 1 or (len(mains) <= 1 and not is_step):
         return True
-    if len({family.head.key.namespace for family in mains or families} - {""}) > 1:
+    namespaces = {family.head.key.namespace for family in mains or families} - {""}
+    if len(namespaces) > 1:  # only the name of known software, or of a main family, ties namespaces together
         return is_product(unit, ()) or any(is_same_name(family.name, unit) for family in mains)
-    if is_step and mains and any(family.is_store and is_store(family.head.key.namespace) for family in families):
-        return False  # a namespace of databases serves others
+    if is_step and mains and any(map(_is_shared_database, families)):
+        return False
     if _is_place_of_one(unit, families):
         return True
-    if is_store(unit) or any(family.head.is_application for family in mains):
+    if is_store(unit):  # the databases in a unit like `postgres` are there for others
         return False
-    return not _are_several(mains)
+    has_whole_application = any(family.head.is_application for family in mains)  # such as a HelmRelease
+    return not has_whole_application and not _are_several(mains)
+
+
+def _is_shared_database(family: Family) -> bool:
+    """Return whether it's a database or a cache in a namespace of databases, which serves other applications."""
+    return family.is_store and is_store(family.head.key.namespace)
 
 
 def _are_several(mains: Sequence[Family]) -> bool:

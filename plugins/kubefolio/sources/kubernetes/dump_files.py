@@ -35,18 +35,26 @@ _SKIPPING_IS_FASTER = 5
 
 
 def is_dump(path: Path) -> bool:
-    """Return whether a path is a file of Kubernetes objects, or a folder whose objects mostly came from a server."""
-    if not path.is_dir():
+    """Return whether a path has objects saved from a cluster, as by `kubectl get`, rather than a GitOps repository."""
+    if not path.is_dir():  # a single file is no repository, so any Kubernetes object will do
         return _is_archive(path) or bool(API_VERSION.search(_read_beginning(path)))
-    is_bundle = any((path / BUNDLE_OBJECTS / name).is_file() for name in ("nodes.json", "namespaces.json"))
-    if is_bundle or (path / ".git").exists():
-        return is_bundle
-    beginnings = {file: _read_beginning(file) for file in islice(list_files(path), SAMPLED_FILES)}
+    is_support_bundle = any((path / BUNDLE_OBJECTS / name).is_file() for name in ("nodes.json", "namespaces.json"))
+    if is_support_bundle:
+        return True
+    if (path / ".git").exists():
+        return False
+    return _is_mostly_from_server(path)
+
+
+def _is_mostly_from_server(folder: Path) -> bool:
+    """Return whether an API server wrote most of the manifests among the first files of a folder."""
+    beginnings = {file: _read_beginning(file) for file in islice(list_files(folder), SAMPLED_FILES)}
     manifests = [file for file, text in beginnings.items() if API_VERSION.search(text)]
     half = len(manifests) / 2
     versioned = [file for file in manifests if FROM_SERVER.search(beginnings[file])]
     if len(versioned) > half:
         return True
+    # A dump without `resourceVersion` has a `uid` or a `status`. Beside a kustomization or a chart, that's too weak.
     if any(file.name in BUILD_FILES for file in beginnings):
         return False
     candidates = [file for file in manifests if file not in versioned and MAY_BE_FROM_SERVER.search(beginnings[file])]
@@ -54,7 +62,7 @@ def is_dump(path: Path) -> bool:
         return False
     allowance = Allowance(_MAX_SAMPLING_WORK)
     live = versioned + [file for file in candidates if _are_live(_try_reading(file, allowance))]
-    if len(live) == half:
+    if len(live) == half:  # a Node decides a tie, since repositories don't declare those
         return any(_has_live_node(_try_reading(file, allowance)) for file in live)
     return len(live) > half
 

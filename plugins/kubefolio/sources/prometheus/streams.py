@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from kubefolio.facts.exposure import Backend
+from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.network import Route
 from kubefolio.facts.routing import RouteRule
 from kubefolio.facts.traffic import Audience
@@ -43,20 +43,29 @@ def group_streams(gateway: str, expected: Iterable[Labelled]) -> dict[str, Strea
 
 
 def _list_audiences(route: Route, rule: RouteRule, services: tuple[Backend, ...]) -> Iterator[Audience]:
-    """Yield who reaches each host of a rule, unless the gateway rejects it."""
+    """Yield who can reach each host of a route's rule; nothing for a host at which the gateway doesn't serve it.
+
+    A way is a path by which clients reach the route. Those for the rule's Services and host count, or else all.
+    """
     ways = [way for way in route.ways if set(way.backends).intersection(services)] or route.ways
     for host in rule.hosts or route.hosts or ("",):
-        of_host = [way for way in ways if host in way.hosts or not way.hosts] or ways
-        without_port = {backend for way in of_host if way.reason == NO_PORT for backend in way.backends}
-        if without_port and without_port.issuperset(services):
+        ways_to_host = [way for way in ways if host in way.hosts or not way.hosts] or ways
+        if _are_all_ports_missing(ways_to_host, services):  # no request can reach the Services
             continue
-        zones = {way.zone for way in of_host if not way.is_rejected}
-        if "internet" in zones and rule.clients != "private":
+        zones = {way.zone for way in ways_to_host if not way.is_rejected}
+        admits_public_addresses = rule.clients != "private"
+        if "internet" in zones and admits_public_addresses:
             yield "internet"
         elif "unknown" in zones or not ways:
             yield "unknown"
         elif zones:
             yield "private"
+
+
+def _are_all_ports_missing(ways: Iterable[Way], services: tuple[Backend, ...]) -> bool:
+    """Return whether each of these Services lacks the port that the route names."""
+    without_port = {backend for way in ways if way.reason == NO_PORT for backend in way.backends}
+    return bool(without_port) and without_port.issuperset(services)
 
 
 def _combine(audiences: set[Audience]) -> Audience | None:
