@@ -86,11 +86,34 @@ def list_lines() -> list[State]:
 
 
 def _then(now: State, day: str) -> State:
-    versions = {name: _value(VERSIONS.get(name, {}), day, value) for name, value in (now.versions or {}).items()}
-    applications = {one: state for one, state in (now.applications or {}).items() if FIRST_SEEN.get(one, "") <= day}
-    applications |= {one: state for one, (last, state) in GONE.items() if day <= last}
-    if day < "2026-11-21":
+    """Return the example's state on an earlier day: today's, with the invented changes since then undone."""
+    versions: Values = {
+        name: _value(VERSIONS.get(name, {}), day, value) for name, value in (now.versions or {}).items()
+    }
+    applications = _invent_applications(now, day)
+    checks = {name: _value(CHECKS.get(name, {}), day, value) for name, value in (now.checks or {}).items()}
+    return State(
+        NOW - (NOW.date() - date.fromisoformat(day)),
+        applications=applications,
+        versions=versions,
+        measures=_invent_measures(now, day, applications, versions),
+        ranges={"day": day},
+        checks={name: value for name, value in checks.items() if value},
+        down=_invent_downtime(now.down or {}, day),
+    )
+
+
+def _invent_applications(now: State, day: str) -> Values:
+    """Return the health and zone of each application that was installed on a day."""
+    applications = {name: state for name, state in (now.applications or {}).items() if FIRST_SEEN.get(name, "") <= day}
+    applications |= {name: state for name, (last_day, state) in GONE.items() if day <= last_day}
+    if day < "2026-11-21":  # the day on which it broke
         applications["paperless-ngx"] = "Healthy network"
+    return applications
+
+
+def _invent_measures(now: State, day: str, applications: Values, versions: Values) -> Values:
+    """Return a day's measures, with repeatable noise, and in agreement with its applications and versions."""
     measures: Values = {
         name: _value(MEASURES.get(name, {}), day, value) for name, value in (now.measures or {}).items()
     }
@@ -99,23 +122,20 @@ def _then(now: State, day: str) -> State:
     for name, (low, high) in RESULTS.items():
         value = low + (high - low) * number(f"{name}/{day}", 100) / 100
         measures[name] = round(value) if isinstance(low, int) else round(value, 3)
-    total, ill = len(applications), sum(str(one).startswith("Degraded") for one in applications.values())
+    total = len(applications)
+    degraded = sum(str(state).startswith("Degraded") for state in applications.values())
     measures |= {"applications.total": total, "applications.active": total}
-    measures |= {"applications.healthy": total - ill, "applications.degraded": ill}
+    measures |= {"applications.healthy": total - degraded, "applications.degraded": degraded}
     measures |= {"cluster.version": versions["Kubernetes"], "nodes.kubelet": versions["Kubernetes"]}
     measures["nodes.os"] = f"Talos (v{versions['Talos Linux']})"
-    checks = {name: _value(CHECKS.get(name, {}), day, value) for name, value in (now.checks or {}).items()}
-    known = ((FIRST + timedelta(days=ahead)).isoformat() for ahead in range(-1, (NOW.date() - FIRST).days))
-    down = dict.fromkeys((one for one in known if one <= day and one < min(now.down or {})), 0)
-    return State(
-        NOW - (NOW.date() - date.fromisoformat(day)),
-        applications=applications,
-        versions=versions,
-        measures=measures,
-        ranges={"day": day},
-        checks={name: value for name, value in checks.items() if value},
-        down={**down, **{one: minutes for one, minutes in (now.down or {}).items() if one <= day}},
-    )
+    return measures
+
+
+def _invent_downtime(measured: Values, until: str) -> Values:
+    """Return each day's minutes of downtime. Nothing was down before the days that the snapshot has measured."""
+    days = ((FIRST + timedelta(days=ahead)).isoformat() for ahead in range(-1, (NOW.date() - FIRST).days))
+    earlier: Values = {day: 0 for day in days if day <= until and day < min(measured)}
+    return earlier | {day: minutes for day, minutes in measured.items() if day <= until}
 
 
 def _value(until: Mapping[str, T], day: str, now: T) -> T:

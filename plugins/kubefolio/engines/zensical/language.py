@@ -29,7 +29,10 @@ class Language:
     def __init__(
         self, file: Path, main: Language | None = None, given: Language | None = None, content: Content | None = None
     ) -> None:
-        """Read the site into `content`. `main` is the site that it translates; `given` is one whose facts it uses."""
+        """Read a mkdocs.yml with its pages and navigation, and generate the site's other pages into `content`.
+
+        `main` is the site that this one translates; `given` is one whose facts it uses instead of reading them again.
+        """
         self.main: Language = main or self
         self.config = read_config(file)
         self.folder = file.parent
@@ -50,25 +53,17 @@ class Language:
         site_url = choose_address(self.content, str(self.config.get("site_url") or ""))
         self.url = f"{site_url.rstrip('/')}/{self.prefix}" if site_url else ""
         self.content.check_data()
-        extra = self.config.get("extra") or {}
-        custom_dir = self.theme.get("custom_dir")
-        scripts = [self.docs / path for path in self.config.get("extra_javascript") or () if isinstance(path, str)]
-        unused = name_unused(self.theme, extra, self.folder / custom_dir if custom_dir else None, scripts)
-        if unused and self.content.site.look:
-            self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
-        nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
-        nav = prune_nav(nav, self.content.left_out.unpublished | self.content.left_out.withheld)
-        self.nav = translate_titles(nav, extra.get("nav_titles") or {})
-        blog = read_options(file, "blog") or read_options(file, "material/blog")
-        self.written = read_pages(self.docs, self.code, self.codes, blog, self.content.left_out.unpublished)
-        for path, text in prune_menu_files(self.docs, self.config, self.content.left_out.withheld):
-            if path in self.written:
-                self.written[path].content_string = text
+        self._report_unused_options()
+        self.nav = self._read_nav()
+        self.written = self._read_written_pages(file)
+
         pages = list(self.written.values())
         self.content.prose.original = main.code if main else ""
         self.content.prose.translated = frozenset(page.src_uri for page in pages if page.is_translated)
         self.content.finish(pages, self.find_file, str(self.config.get("site_name")), self.url)
         self.empty = find_empty_pages(self.content, pages)
+
+        # The owner's notes are shown inside generated pages. Only those on applications may also stay pages.
         keep_pages_of_notes(self.content)
         notes = self.content.links.notes
         self.content.links.doubts += notes.mistakes
@@ -76,6 +71,31 @@ class Language:
         self.written = {path: page for path, page in self.written.items() if path not in notes.paths}
         self.nav = prune_nav(notes.replace_in_nav(self.nav), self.empty | notes.paths)
         self.nav = add_private_pages(add_section(self.nav, self.content), self.content)
+
+    def _report_unused_options(self) -> None:
+        """Tell the owner which of the theme's options have no effect with kubefolio's look."""
+        extra = self.config.get("extra") or {}
+        custom_dir = self.theme.get("custom_dir")
+        scripts = [self.docs / path for path in self.config.get("extra_javascript") or () if isinstance(path, str)]
+        unused = name_unused(self.theme, extra, self.folder / custom_dir if custom_dir else None, scripts)
+        if unused and self.content.site.look:
+            self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
+
+    def _read_nav(self) -> Any:  # noqa: ANN401  # as YAML gives it
+        """Return the owner's `nav` with today's paths and translated titles, without the pages that are left out."""
+        nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
+        nav = prune_nav(nav, self.content.left_out.unpublished | self.content.left_out.withheld)
+        extra = self.config.get("extra") or {}
+        return translate_titles(nav, extra.get("nav_titles") or {})
+
+    def _read_written_pages(self, file: Path) -> dict[str, Source]:
+        """Return the owner's pages by path. Those that are menus lose their entries for withheld pages."""
+        blog = read_options(file, "blog") or read_options(file, "material/blog")
+        written = read_pages(self.docs, self.code, self.codes, blog, self.content.left_out.unpublished)
+        for path, text in prune_menu_files(self.docs, self.config, self.content.left_out.withheld):
+            if path in written:
+                written[path].content_string = text
+        return written
 
     def find_file(self, path: str) -> Source | None:
         """Return the generated or the owner's file at a path below docs/."""
