@@ -119,7 +119,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     for claim in seen(facts.volume_claims):
         volume = volumes.get(claim.volume)
         if volume is None:
-            # A Longhorn volume that names this claim may be that of an earlier claim with the same name.
+            # No `volumeHandle` leads to a Longhorn volume. One that names this claim may be its own, or a former one.
             if claim.volume not in of_other_drivers and (claim.namespace, claim.name) in backed_up_claims:
                 yield BackupDoubt(_NO_HANDLE, claim.namespace, claim.name)
             continue

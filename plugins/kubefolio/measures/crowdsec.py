@@ -57,7 +57,7 @@ def _count(name: str, title: str, definition: str) -> Measure:
 def _list_day_ends(sampled_at: Collection[datetime], now: datetime | None) -> list[datetime]:
     """Return the ends of the last 7 periods of 24 hours, in step with the hourly samples; the newest first."""
     first = min(sampled_at)
-    # The present value is between two steps, and has no counterpart a day earlier.
+    # The current value may lie between two hourly samples, and then has none exactly a day before it.
     last = max(at for at in sampled_at if not (at - first) % _HOUR)
     silence = (now or last) - last
     if silence > 2 * _HOUR:  # the days go on after a counter has stopped
@@ -86,7 +86,7 @@ def _count_days(facts: FactSet) -> Value | Windowed:
     # On the day on which a counter begins, it may have had no time to rise: VictoriaMetrics answers 0 for it.
     unknown += sum(blocks.get(end) == 0 and earlier not in blocks for end, earlier in pairwise(ends))
 
-    if days_with_blocks < _DAYS and counters == {_APPSEC}:  # a bouncer in stream mode bans without any counter
+    if days_with_blocks < _DAYS and counters == {_APPSEC}:  # AppSec's counter doesn't include a bouncer's bans
         return _UNCOUNTED if unknown else _BANS_UNCOUNTED
     if not unknown:
         return days_with_blocks

@@ -180,6 +180,7 @@ def _index_runs_by_age(record: Values, today: date) -> dict[int, Runs]:
 def _find_long_pauses(ages_in_days: Iterable[int], idle: timedelta) -> tuple[list[timedelta], timedelta]:
     """Return the unusually long pauses between backups or since the last (`idle`), and the shortest usual pause."""
     pauses = [timedelta(days=older - newer) for newer, older in pairwise(ages_in_days)] or [timedelta(days=1)]
+    # A schedule may skip weekends, so a pause of up to three times the median is usual.
     usual = [pause for pause in pauses if pause <= _WEEKEND * median_high(pauses)]
     return [pause for pause in (idle, *pauses) if pause > max(usual) + _LATE], min(usual)
 
@@ -211,7 +212,7 @@ def _measure_success(recorded: Values | None, facts: FactSet) -> Windowed | Miss
     long_pauses, interval = _find_long_pauses(counted_ages, idle=now - last_run_at)
     if not long_pauses:
         return success
-    # A run that never began leaves no Backup. For the lower bound, those and the unseen ones have all failed.
+    # A run that never began leaves no Backup. The lower bound counts those and the unseen ones as failed.
     most_skipped = max(ended_per_day) * sum(ceil(pause / interval) for pause in long_pauses)
     qualifier = tr("with no backup for {time}", time=describe_minutes(max(long_pauses) / _MINUTE))
     seen_share = min(1, covered / (success.age or _WINDOW))

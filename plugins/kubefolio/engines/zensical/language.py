@@ -63,7 +63,7 @@ class Language:
         self.content.finish(pages, self.find_file, str(self.config.get("site_name")), self.url)
         self.empty = find_empty_pages(self.content, pages)
 
-        # The owner's notes are shown inside generated pages. Only those on applications may also stay pages.
+        # The owner's notes are shown inside generated pages. Those with a public name may stay pages too.
         keep_pages_of_notes(self.content)
         notes = self.content.links.notes
         self.content.links.doubts += notes.mistakes
@@ -82,7 +82,7 @@ class Language:
             self.content.report([Problem(Severity.ADVICE, f"{unused}: {UNUSED}")])
 
     def _read_nav(self) -> Any:  # noqa: ANN401  # as YAML gives it
-        """Return the owner's `nav` with today's paths and translated titles, without the pages that are left out."""
+        """Return the owner's `nav` with moved pages updated, titles translated, and hidden pages removed."""
         nav = upgrade_nav(self.config.get("nav"), self.docs, self.content.moved, has_metrics=self.content.has_metrics)
         nav = prune_nav(nav, self.content.left_out.unpublished | self.content.left_out.withheld)
         extra = self.config.get("extra") or {}

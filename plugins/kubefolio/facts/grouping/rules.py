@@ -239,8 +239,8 @@ def _name_after_place(families: Sequence[Family], namespace: str) -> Iterator[Fa
 def _is_one_unit(families: Sequence[Family], unit: str, *, is_step: bool) -> bool:
     """Return whether all that an Argo CD Application or a Flux Kustomization called `unit` applies is one application.
 
-    A family is workloads that belong together; a main one is no database, job or worker. `is_step` says that the
-    unit is a stage of the rollout, so that being in it is weaker evidence.
+    A family is a group of related workloads; a main one isn't just a database, a job or a worker. `is_step` is set for
+    units that often apply unrelated things, such as a Kustomization or an app of apps.
     """
     mains = list_mains(families)
     if is_collection(unit):  # a name like `apps` or `infra-controllers` ties nothing together
@@ -253,7 +253,7 @@ def _is_one_unit(families: Sequence[Family], unit: str, *, is_step: bool) -> boo
         return is_product(unit, ()) or any(is_same_name(family.name, unit) for family in mains)
     if is_step and mains and any(map(_is_shared_database, families)):
         return False
-    if _is_place_of_one(unit, families):
+    if _is_place_of_one(unit, families):  # as with only one main family, or a unit named after a product
         return True
     if is_store(unit):  # the databases in a unit like `postgres` are there for others
         return False

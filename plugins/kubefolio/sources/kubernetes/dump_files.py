@@ -54,7 +54,7 @@ def _is_mostly_from_server(folder: Path) -> bool:
     versioned = [file for file in manifests if FROM_SERVER.search(beginnings[file])]
     if len(versioned) > half:
         return True
-    # A dump without `resourceVersion` has a `uid` or a `status`. Beside a kustomization or a chart, that's too weak.
+    # Without `resourceVersion`, a `uid` or a `status` may still show a dump, but not beside a kustomization or chart.
     if any(file.name in BUILD_FILES for file in beginnings):
         return False
     candidates = [file for file in manifests if file not in versioned and MAY_BE_FROM_SERVER.search(beginnings[file])]
@@ -62,7 +62,7 @@ def _is_mostly_from_server(folder: Path) -> bool:
         return False
     allowance = Allowance(_MAX_SAMPLING_WORK)
     live = versioned + [file for file in candidates if _are_live(_try_reading(file, allowance))]
-    if len(live) == half:  # a Node decides a tie, since repositories don't declare those
+    if len(live) == half:  # in a tie, a Node that an API server wrote makes it a dump
         return any(_has_live_node(_try_reading(file, allowance)) for file in live)
     return len(live) > half
 
