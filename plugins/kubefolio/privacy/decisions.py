@@ -1,6 +1,6 @@
 """`public.yml`: the owner's decisions on what the public site may show. It contains no private names."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Literal
 
@@ -122,10 +122,19 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
     """Save the decisions, with the comments that the owner has in the file."""
     file = folder / FILE
     ours = {*_HEADINGS, *(f"# {comment}" for comment in COMMENTS.values())}
-    comments = [
-        comment for comment in read_comments(read_text(file) if file.exists() else "") if comment.text not in ours
-    ]
-    itemized = {comment.keys[:-1] for comment in comments}
+    old_text = read_text(file) if file.exists() else ""
+    owners_comments = [comment for comment in read_comments(old_text) if comment.text not in ours]
+    # A comment on an item of a list needs that item on a line of its own.
+    lines = _format_decisions(decisions, itemized={comment.keys[:-1] for comment in owners_comments})
+    for at, line in enumerate(lines):
+        if explanation := COMMENTS.get(line.partition(":")[0]):
+            lines[at] = f"{line:<31} # {explanation}"
+    text = add_comments("\n".join((*lines, "")), owners_comments)
+    write_together({file: f"{_HEADINGS[0]}\n{text}".encode()})
+
+
+def _format_decisions(decisions: Decisions, itemized: Collection[tuple[str, ...]]) -> list[str]:
+    """Return the lines of `public.yml`. `itemized` has the keys of further lists that get a line for each item."""
     lines = [f"software: {decisions.software}"]
     for key, choice in (("domains", decisions.domains), ("names", decisions.names)):
         lines.append(f"{key}:")
@@ -138,7 +147,7 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
     lines += [f"{name}: {answer}" for name, answer in answers.items() if answer != "ask"]
     if decisions.reference == "publish":
         lines.append("reference: publish")
-    if decisions.audit:
+    if decisions.audit:  # even `ask`, since a file without this key publishes the audit
         lines.append(f"audit: {decisions.audit}")
     if decisions.audit == "hide" or decisions.protections:
         lines += _write_list("protections", decisions.protections, is_block=("protections",) in itemized)
@@ -148,11 +157,7 @@ def write_decisions(decisions: Decisions, folder: Path) -> None:
         lines.append(f"key: {decisions.key}")
     if decisions.text:
         lines += _write_list("text", decisions.text, is_block=True)
-    for at, line in enumerate(lines):
-        if comment := COMMENTS.get(line.partition(":")[0]):
-            lines[at] = f"{line:<31} # {comment}"
-    text = add_comments("\n".join((*lines, "")), comments)
-    write_together({file: f"{_HEADINGS[0]}\n{text}".encode()})
+    return lines
 
 
 def _write_list(key: str, items: Sequence[str], *, is_block: bool) -> list[str]:

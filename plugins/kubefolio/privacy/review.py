@@ -146,73 +146,83 @@ def _sort_hosts(hosts: Iterable[str]) -> dict[str, set[str]]:
 
 
 def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
-    """Return the decisions in these groups; those on names that are gone stay."""
-    decisions = names.decisions
-    kinds = {other_group.kind: other_group.answers for other_group in groups if other_group.kind != "domains"}
-    whole = {
+    """Return `public.yml` with the answers of a review. Earlier decisions on names that it didn't list stay."""
+    earlier = names.decisions
+    answers_by_kind = {group.kind: group.answers for group in groups if group.kind != "domains"}
+    # The file has one answer for each kind, and only lists the names whose answer differs.
+    defaults = {
         "names": "ask",
-        "software": _decide_whole(kinds.get("software"), decisions.software, if_mixed="publish"),
-        "nodes": _decide_whole(kinds.get("nodes"), decisions.nodes),
-        "objects": _decide_whole(kinds.get("objects"), decisions.objects),
+        "software": _decide_whole(answers_by_kind.get("software"), earlier.software, if_mixed="publish"),
+        "nodes": _decide_whole(answers_by_kind.get("nodes"), earlier.nodes),
+        "objects": _decide_whole(answers_by_kind.get("objects"), earlier.objects),
     }
-    given = [(kind, name, answer) for kind in whole for name, answer in kinds.get(kind, {}).items()]
-    given.sort(key=lambda one: _BY_STRICTNESS.index(one[2]))  # of a name's own answers, the strictest counts
-    single = {name: answer for kind, name, answer in given if answer != whole[kind]}
-    commits = decisions.commits
-    if "commits" in kinds:
-        commits = "publish" if set(kinds["commits"].values()) == {"publish"} else "hide"
-    known = {name for every in kinds.values() for name in every}
-    codes = {names.alias_of(name) for name in known}
-    refused = [name.lower() for _, name, answer in given if answer in ("alias", "hide")]
-    domains = [other_group for other_group in groups if other_group.kind == "domains"]
-    hosts = {host for domain_group in domains for host in (domain_group.title[2:], *domain_group.answers)}
-    kept = [
-        pattern
-        for pattern in decisions.names.publish
-        if pattern not in known | hosts and not any(fnmatchcase(it, pattern) for it in refused)
-    ]
-    chosen = [name for name, answer in single.items() if answer == "publish"]
-    publish = [
-        *kept,
-        *(
-            chosen_name
-            for chosen_name in chosen
-            if not any(fnmatchcase(chosen_name.lower(), it.lower()) for it in kept)
-        ),
-    ]
+    answers = [(kind, name, answer) for kind in defaults for name, answer in answers_by_kind.get(kind, {}).items()]
+    # The strictest comes last and wins, or publishing a node would uncover a hidden application of the same name.
+    answers.sort(key=lambda entry: _BY_STRICTNESS.index(entry[2]))
+    exceptions = {name: answer for kind, name, answer in answers if answer != defaults[kind]}
+    refused = [name.lower() for _, name, answer in answers if answer in ("alias", "hide")]
+    reviewed_names = {name for of_kind in answers_by_kind.values() for name in of_kind}
+    reviewed_aliases = set(map(names.alias_of, reviewed_names))
 
-    def list_codes(answer: str, before: Collection[str]) -> tuple[str, ...]:
-        said = (names.alias_of(name) for name, choice in single.items() if choice == answer)
-        return tuple(sorted({*said, *(code for code in before if names.alias_of(code) not in codes)}))
+    domain_groups = [group for group in groups if group.kind == "domains"]
+    reviewed_hosts = {host for group in domain_groups for host in (group.title[2:], *group.answers)}
+    unreviewed_domains = [pattern for pattern in earlier.domains.publish if pattern not in reviewed_hosts]
+    open_domains, single_hosts = _choose_domains(domain_groups, unreviewed_domains, earlier)
+    publisher = Publisher(Decisions(domains=Choice(tuple(open_domains)), names=Choice(tuple(single_hosts))))
 
-    earlier = [pattern for pattern in decisions.domains.publish if pattern not in hosts]
-    open_, alone = _choose_domains(domains, earlier, decisions)
-    publish += alone
-    aliased = (host for domain in domains for host, answer in domain.answers.items() if answer == "alias")
-    is_all_public = decisions.domains.others == "publish" and all(map(is_on_tailnet, aliased))
-    public = Publisher(Decisions(domains=Choice(tuple(open_)), names=Choice(tuple(alone))))
+    reviewed = reviewed_names | reviewed_hosts
+    unreviewed_patterns = [pattern for pattern in earlier.names.publish if pattern not in reviewed]
+    published = [*_list_published(unreviewed_patterns, exceptions, refused), *single_hosts]
 
-    def write(name: str) -> str:  # an approved image doesn't tell its private registry
-        host, _, path = name.partition("/")
-        return f"*/{path}" if path and "." in host and not public.is_public(host) else name
+    def list_aliases(answer: str, earlier_entries: Collection[str]) -> tuple[str, ...]:
+        answered = (names.alias_of(name) for name, given in exceptions.items() if given == answer)
+        unreviewed = (entry for entry in earlier_entries if names.alias_of(entry) not in reviewed_aliases)
+        return tuple(sorted({*answered, *unreviewed}))
 
+    commits = earlier.commits
+    if "commits" in answers_by_kind:
+        commits = "publish" if set(answers_by_kind["commits"].values()) == {"publish"} else "hide"
     return msgspec.structs.replace(
-        decisions,
-        software=whole["software"],
+        earlier,
+        software=defaults["software"],
         domains=Choice(
-            tuple(open_), _list_refused_hosts(domains, names), others="publish" if is_all_public else "alias"
+            publish=tuple(open_domains),
+            alias=_list_refused_hosts(domain_groups, names),
+            others=_decide_other_domains(domain_groups, earlier.domains.others),
         ),
         names=Choice(
-            tuple(map(write, publish)),
-            list_codes("alias", decisions.names.alias),
-            list_codes("hide", decisions.names.hide),
-            decisions.names.others,
+            publish=tuple(_mask_private_registry(name, publisher) for name in published),
+            alias=list_aliases("alias", earlier.names.alias),
+            hide=list_aliases("hide", earlier.names.hide),
+            others=earlier.names.others,
         ),
-        nodes=whole["nodes"],
-        objects=whole["objects"],
+        nodes=defaults["nodes"],
+        objects=defaults["objects"],
         commits=commits,
         key=names.key,
     )
+
+
+def _list_published(patterns: Iterable[str], answers: dict[str, str], refused: Collection[str]) -> list[str]:
+    """Return the patterns that match no refused name, and the approved names that those don't cover."""
+    kept = [pattern for pattern in patterns if not any(fnmatchcase(name, pattern) for name in refused)]
+    approved = [name for name, answer in answers.items() if answer == "publish"]
+    uncovered = [name for name in approved if not any(fnmatchcase(name.lower(), pattern.lower()) for pattern in kept)]
+    return kept + uncovered
+
+
+def _mask_private_registry(name: str, publisher: Publisher) -> str:
+    """Return an image's name with `*` for a private registry, which `public.yml` mustn't name."""
+    host, _, path = name.partition("/")
+    has_private_registry = path and "." in host and not publisher.is_public(host)
+    return f"*/{path}" if has_private_registry else name
+
+
+def _decide_other_domains(groups: Iterable[Group], before: Answer) -> Answer:
+    """Return `domains.others`. A refused host ends `publish`, unless it's on a tailnet, which that never covers."""
+    refused = (host for group in groups for host, answer in group.answers.items() if answer == "alias")
+    stays_public = before == "publish" and all(map(is_on_tailnet, refused))
+    return "publish" if stays_public else "alias"
 
 
 def _decide_whole(answers: dict[str, str] | None, before: Answer, if_mixed: Answer = "alias") -> Answer:
