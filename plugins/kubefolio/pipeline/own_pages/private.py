@@ -3,7 +3,7 @@
 import os
 import posixpath
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from itertools import filterfalse
 from pathlib import Path, PurePosixPath
@@ -36,7 +36,10 @@ class PrivateFiles:
     """The private files of a site. A page whose mark is unclear counts as private."""
 
     def __init__(self, config_file: Path, unpublished: Collection[str], patterns: str = "") -> None:
-        """Take `mkdocs.yml`, the drafts and excluded pages, and patterns besides those of its `private_docs`."""
+        """Sort the files in docs/ into private, published and unmarked ones, and note what stops a public build.
+
+        Take `mkdocs.yml`, the drafts and excluded pages, and patterns besides those of its `private_docs`.
+        """
         self._base = config_file.parent
         self.config = read_config(config_file)
         self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self.config).items()}
@@ -52,9 +55,12 @@ class PrivateFiles:
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
             self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
+
         self.meta_name: str = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
         reader = MarkReader(self.docs, self.all, self.meta_name)
         self.marked_folders = reader.list_private_folders()
+        # A mark is the value of `private:` for a file or its folder, or a message if that's unclear, which counts as
+        # private. No mark overrides a pattern.
         marks = {path: reader.find_mark(path) for path in self.all - self.patterns.private}
         self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
         """All files that the public site lacks, as far as that's known before it's built."""
@@ -62,23 +68,33 @@ class PrivateFiles:
         """The files that only stay in the public site if it refers to them once it's built."""
         self.beside = set[str]()
         """The attachments that no private page names."""
-        self.published = {path for path, mark in marks.items() if mark is False and path.endswith(PAGE_SUFFIXES)}
+        self.published = self._list_marked_public(marks) | self.patterns.excepted
         """The files that the owner has marked as public, and their translations."""
-        if self.published:
-            self.published |= {path for path in marks if self.published.intersection(self._list_originals(path))}
-        self.published |= self.patterns.excepted
         if self.paths:
             self.paths |= set(self._find_copies())
             self._add_used()
-        self.published -= self.paths
-        for path, mark in marks.items():
-            is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
-            if isinstance(mark, str) and path not in unpublished and not (is_backup or is_hidden(path)):
-                self.mistakes.update(mark.splitlines())
+        self.published -= self.paths  # a copy of a private page stays private, whatever its own mark says
+        self.mistakes.update(self._describe_unclear_marks(marks))
         self.unmarked = {path for path, mark in marks.items() if mark is None and not is_hidden(path)}
         """The files that are public because nothing says otherwise."""
         self.unmarked.difference_update(self.paths, unpublished)
         self.mistakes.update(self._describe_lookalikes())
+
+    def _list_marked_public(self, marks: Mapping[str, bool | str | None]) -> set[str]:
+        """Return the pages that `private: false` applies to, and their translations."""
+        pages = {path for path, mark in marks.items() if mark is False and path.endswith(PAGE_SUFFIXES)}
+        if not pages:
+            return pages
+        return pages | {path for path in marks if pages.intersection(self._list_originals(path))}
+
+    def _describe_unclear_marks(self, marks: Mapping[str, bool | str | None]) -> Iterator[str]:
+        """Yield why marks are unclear. Drafts, backups such as `a.md~` and dotfiles stay out without a message."""
+        for path, mark in marks.items():
+            if not isinstance(mark, str) or path in self._unpublished:
+                continue
+            is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
+            if not (is_backup or is_hidden(path)):
+                yield from mark.splitlines()
 
     def _describe_lookalikes(self) -> Iterator[str]:
         """Yield a line for each folder with unmarked pages that differs from a private one by case or plural."""

@@ -89,24 +89,37 @@ class CommitReader:
         return trail
 
     def _describe(self, tree: dict[str, str], commit: str) -> DocsState:
+        """Return which files in docs/ were private or published at a commit. `tree` has each path's blob ID."""
         blobs = {file.removeprefix(self._prefix): blob for file, blob in tree.items() if file not in self._configs}
-        marks = {path: mark for path, blob in blobs.items() if (mark := self._find_mark(path, blob)) is not None}
-        patterns = "\n".join(self._find_option(file, tree[file]) for file in self._configs if file in tree)
-        marked: dict[str, bool] = {}
-        for meta in sorted((path for path in marks if not path.endswith(PAGE_SUFFIXES)), key=len):  # the nearest wins
-            folder = meta.removesuffix(self._files.meta_name)
-            marked |= {path: marks[meta] for path in blobs if path.startswith(folder)}
-        marked |= marks
-        marked |= dict.fromkeys(self._match(patterns) & blobs.keys(), True)
-        for translation, original in self._originals.items():
-            if translation in blobs and original in marked:
-                marked.setdefault(translation, marked[original])
-        private = {path for path, mark in marked.items() if mark}
-        pages = [path for path in private if path.endswith(PAGE_SUFFIXES) and not is_hidden(path)]
-        private.update(used for page in pages for used in self._list_used(page, blobs[page]) if used in blobs)
-        beside = list_beside(pages, blobs) - private
-        published = {path for path in marked.keys() - private if path.endswith(PAGE_SUFFIXES)}
+        marks = self._resolve_marks(blobs, tree)
+        private = {path for path, is_private in marks.items() if is_private}
+        private_pages = [path for path in private if path.endswith(PAGE_SUFFIXES) and not is_hidden(path)]
+        for page in private_pages:  # their attachments and included fragments are private with them
+            private.update(used for used in self._list_used(page, blobs[page]) if used in blobs)
+        # A page may use a file of its folder in a way that we can't parse.
+        beside = list_beside(private_pages, blobs) - private
+        published = {path for path in marks.keys() - private if path.endswith(PAGE_SUFFIXES)}
         return DocsState(blobs, private | beside, beside, published, commit)
+
+    def _resolve_marks(self, blobs: dict[str, str], tree: dict[str, str]) -> dict[str, bool]:
+        """Return whether each file is private, if anything says so or denies it.
+
+        `private_docs` wins over a file's own mark, that over the nearest `.meta.yml`, and that over the mark of a
+        translation's original.
+        """
+        own_marks = {path: mark for path, blob in blobs.items() if (mark := self._find_mark(path, blob)) is not None}
+        patterns = "\n".join(self._find_option(file, tree[file]) for file in self._configs if file in tree)
+        meta_files = [path for path in own_marks if not path.endswith(PAGE_SUFFIXES)]
+        marks: dict[str, bool] = {}
+        for meta_file in sorted(meta_files, key=len):
+            folder = meta_file.removesuffix(self._files.meta_name)
+            marks |= {path: own_marks[meta_file] for path in blobs if path.startswith(folder)}
+        marks |= own_marks
+        marks |= dict.fromkeys(self._match(patterns) & blobs.keys(), True)
+        for translation, original in self._originals.items():
+            if translation in blobs and original in marks:
+                marks.setdefault(translation, marks[original])
+        return marks
 
     def _read(self, blob: str) -> str:
         return self._blobs.read(blob).decode("utf-8-sig", "replace")

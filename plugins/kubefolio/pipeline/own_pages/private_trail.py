@@ -94,26 +94,40 @@ class Trail(msgspec.Struct):
             self.exposed[path] = earlier.get(path) or Exposure(now.commit, was_moved)
 
     def _follow_content(self, before: DocsState, gone: set[str], public: set[str], read: ReadBlob) -> None:
-        """Add the files that have got a private one's content. What a public file had as well is no secret."""
+        """Add the files that are a copy or a rename of a private one, with or without edits.
+
+        `gone` has the paths that were removed since `before`. `public` has its public blobs, which are no secret.
+        """
         blobs = self.state.blobs
         changed = {path: blobs[path] for path in blobs.keys() - self.by_path.keys() if blobs[path] not in public}
+        sources = self._find_sources(changed, before, gone, public, read)
+        for path, blob in changed.items():
+            source_blob = blob if blob in self.by_blob else sources.get(blob, "")
+            origin = self.by_blob.get(source_blob)
+            is_no_secret = source_blob in public or source_blob.startswith(_EMPTY)  # all empty files share a blob
+            if not origin or is_no_secret:
+                continue
+            # Git takes a page that mostly quotes a script for its copy. It's no move, since the script is still there.
+            quotes_a_script = path.endswith(PAGE_SUFFIXES) and not origin.endswith(PAGE_SUFFIXES) and origin in blobs
+            is_exact_copy = source_blob == blob
+            if is_exact_copy or not quotes_a_script:
+                self.by_path[path] = origin
+                self.by_blob[blob] = origin
+                if path in before.blobs:  # so that reverting a paste makes the file public again
+                    self.overwritten[path] = before.blobs[path]
+
+    def _find_sources(
+        self, changed: dict[str, str], before: DocsState, gone: set[str], public: set[str], read: ReadBlob
+    ) -> dict[str, str]:
+        """Return the blob that Git takes for the source of each changed text that may come from a private one."""
         # Only a move puts a file in the place of another.
         may_replace = not gone.isdisjoint(self.by_path)
         new = {blob for path, blob in changed.items() if is_text(path) and (may_replace or path not in before.blobs)}
-        private = [(path, blobs[path]) for path in self.state.private]
-        old = {blob for path, blob in (*before.blobs.items(), *private) if new and is_text(path)} | self.deleted
-        sources = _ask_for_sources(old, _select_suspects(old - public, new, read), read)
-        for path, blob in changed.items():
-            source = blob if blob in self.by_blob else sources.get(blob, "")
-            origin = self.by_blob.get(source)
-            if not origin or source in public or source.startswith(_EMPTY):
-                continue
-            quotes_a_script = path.endswith(PAGE_SUFFIXES) and not origin.endswith(PAGE_SUFFIXES) and origin in blobs
-            if source == blob or not quotes_a_script:
-                self.by_path[path] = origin
-                self.by_blob[blob] = origin
-                if path in before.blobs:
-                    self.overwritten[path] = before.blobs[path]
+        private = [(path, self.state.blobs[path]) for path in self.state.private]
+        if not new:
+            return {}
+        old = {blob for path, blob in (*before.blobs.items(), *private) if is_text(path)} | self.deleted
+        return _ask_for_sources(old, _select_suspects(old - public, new, read), read)
 
 
 def is_text(path: str) -> bool:
