@@ -17,26 +17,45 @@ _TIME_TO_BUILD = timedelta(minutes=3)
 
 
 def finish_own_start(facts: FactSet, now: datetime) -> FactSet | None:
-    """Return the facts as they are once this build is served; None unless the site's own pods are starting."""
+    """Return the facts as they are once this build is served; None unless the site's own pods are starting.
+
+    A new pod only becomes Ready through its first build, so that build sees its own rollout unfinished.
+    """
     pods = [pod for pod in seen(facts.pods) if _name_deployment(pod) and not pod.is_finished]
-    own = next((pod for pod in pods if pod.name == os.environ.get("HOSTNAME")), None)
-    if own is None:
+    own_pod = next((pod for pod in pods if pod.name == os.environ.get("HOSTNAME")), None)
+    if own_pod is None:
         return None
-    replicas = [pod for pod in pods if _name_deployment(pod) == _name_deployment(own)]
-    if own.ready and not any(_is_younger(pod, TIME_TO_START, now) for pod in replicas):
+    own_deployment = _name_deployment(own_pod)
+    replicas = [pod for pod in pods if _name_deployment(pod) == own_deployment]
+    is_start_over = own_pod.ready and not any(_is_younger(pod, TIME_TO_START, now) for pod in replicas)
+    if is_start_over:
         return None
+
     staying = [pod for pod in replicas if pod.is_terminating is not True]
-    serving = [pod for pod in staying if pod.ready or pod is own or _is_in_first_build(pod, now)]
-    finished = facts
-    for pod in serving:
-        started = replace(pod, ready=True, phase=Untrusted("Running"), reason=Untrusted(""))
-        finished = _exchange(finished, "pods", pod, started)
+    serving = [pod for pod in staying if pod.ready or pod is own_pod or _is_in_first_build(pod, now)]
+    has_stuck_replica = serving != staying
+    when_served = _mark_ready(facts, serving)
     for deployment in seen(facts.deployments):
-        if (deployment.namespace, deployment.name) == _name_deployment(own):
-            has_trouble = serving != staying or (own.ready and deployment.progress == "failed")
-            finished = _finish_rollout(finished, deployment, len(serving), has_trouble=has_trouble)
-    is_replacing = staying != replicas or any(pod.owner != own.owner or not pod.ready for pod in replicas)
-    return finished if is_replacing or finished is not facts else None
+        if (deployment.namespace, deployment.name) == own_deployment:
+            # While this pod isn't Ready, ProgressDeadlineExceeded may only mean that its first build is slow.
+            has_really_failed = own_pod.ready and deployment.progress == "failed"
+            has_trouble = has_stuck_replica or has_really_failed
+            when_served = _finish_rollout(when_served, deployment, len(serving), has_trouble=has_trouble)
+    is_starting = when_served is not facts or _is_rolling_out(replicas, own_pod)
+    return when_served if is_starting else None
+
+
+def _mark_ready(facts: FactSet, pods: list[Pod]) -> FactSet:
+    """Return facts in which these pods are Running and Ready; the same object if they already are."""
+    for pod in pods:
+        started = replace(pod, ready=True, phase=Untrusted("Running"), reason=Untrusted(""))
+        facts = _exchange(facts, "pods", pod, started)
+    return facts
+
+
+def _is_rolling_out(replicas: list[Pod], own_pod: Pod) -> bool:
+    """Return whether a replica is terminating, belongs to another ReplicaSet, or isn't Ready."""
+    return any(pod.is_terminating is True or pod.owner != own_pod.owner or not pod.ready for pod in replicas)
 
 
 def _finish_rollout(facts: FactSet, deployment: Workload, ready: int, *, has_trouble: bool) -> FactSet:

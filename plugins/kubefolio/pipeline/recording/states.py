@@ -180,7 +180,10 @@ def _list_downtime(world: World, catalogue: Catalogue) -> Values:
 
 
 def _list_versions(world: World, last: State | None) -> tuple[Values | None, Values | None]:
-    """Return the versions by the names of their software, and the applications that each of those names is about."""
+    """Return the versions by the names of their software, and the applications that each of those names is about.
+
+    The history needs these owners to drop the upgrades of an application that's hidden later.
+    """
     if isinstance(world.applications, Missing):
         return None, None
     versions: Values = {}
@@ -188,29 +191,39 @@ def _list_versions(world: World, last: State | None) -> tuple[Values | None, Val
     for server in seen(world.facts.version):
         versions["Kubernetes"] = str(server.git_version)
     versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
+
+    # An application has a copy for each environment, with a suffix such as ` (prod)`.
     copies = list(list_copies(world.application_pages))
     users = defaultdict[str, list[str]](list)
     for application, suffix in copies:
         users[f"{_name_software(application)}{suffix}"].append(f"{application.name}{suffix}")
     for application, suffix in copies:
         software = _name_software(application)
-        name = software if len(users[f"{software}{suffix}"]) == 1 else application.name
+        is_only_user = len(users[f"{software}{suffix}"]) == 1
+        name = software if is_only_user else application.name
         verdict = application.version_verdict
-        if isinstance(verdict, Shown) and verdict.value.is_pending:
+        if isinstance(verdict, Shown) and verdict.value.is_pending:  # no pod has started with this version
             if last and last.versions:  # so that the upgrade is recorded once the new version starts
                 versions[name] = last.versions.get(name, "")
             continue
-        version = application.version
-        own: Values = {name: version}
-        if not version:
-            own |= {f"{chart.name} (chart)": str(chart.version) for chart in application.charts}
-        if not application.workloads:
-            own |= _list_declared_versions(application, version)
-        versions |= {f"{key}{suffix}": value for key, value in own.items()}
-        owners |= {f"{key}{suffix}": f"{application.name}{suffix}" for key in own}
+        for key, version in _list_own_versions(application, name).items():
+            versions[f"{key}{suffix}"] = version
+            owners[f"{key}{suffix}"] = f"{application.name}{suffix}"
     owners |= {software: ",".join(sorted(names)) for software, names in users.items()}
-    known: Values = {name: version for name, version in versions.items() if version}
-    return known, {key: names for key, names in owners.items() if key != names}
+    known_versions: Values = {name: version for name, version in versions.items() if version}
+    owners_with_other_name: Values = {key: names for key, names in owners.items() if key != names}
+    return known_versions, owners_with_other_name
+
+
+def _list_own_versions(application: Application, name: str) -> Values:
+    """Return an application's version under `name`, and its charts' if it has none or only Git knows it."""
+    version = application.version
+    versions: Values = {name: version}
+    if not version:
+        versions |= {f"{chart.name} (chart)": str(chart.version) for chart in application.charts}
+    if not application.workloads:
+        versions |= _list_declared_versions(application, version)
+    return versions
 
 
 def _name_software(application: Application) -> str:
