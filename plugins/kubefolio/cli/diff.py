@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
@@ -105,31 +105,47 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     """
     settings = load_settings(CONFIG)
     with working("Reading"):
-        read = _read_both(settings, a, b)
-    before, after = (side.state for side in read)
-    if len({before.cluster, after.cluster} - {""}) > 1:
+        before, after = _read_both(settings, a, b)
+    known_clusters = {before.state.cluster, after.state.cluster} - {""}
+    if len(known_clusters) > 1:
         raise SnapshotError(f"{a} and {b or 'now'} are from different clusters.")
-    differences = _compare(read[0], read[1], str(choose_texts(settings.network, "en")) or "Private network")
-    is_for_owner = not (ctx.meta.get("form") or os.environ.get("CI"))
-    if not (is_for_owner or settings.decisions.audit == "publish" or settings.decisions.gaps == "publish"):
-        differences = (row for row in differences if row.name != SHARES["scorecard.share"])  # it's part of the audit
+    network_name = str(choose_texts(settings.network, "en")) or "Private network"
+    differences = _compare(before, after, network_name)
+    # The share of checks passed is part of the audit, and others can read a pull request's comment or CI's log.
+    may_be_shared = ctx.meta.get("form") or os.environ.get("CI")
+    is_audit_public = "publish" in (settings.decisions.audit, settings.decisions.gaps)
+    if may_be_shared and not is_audit_public:
+        differences = (row for row in differences if row.name != SHARES["scorecard.share"])
     rows = sorted(differences, key=lambda row: AREAS.index(row.area))
-    notes = _describe_limits(read[0], read[1], rows)
-    common = [name for name in after.applications or () if find_counterpart(name, before)]
-    nothing = f"No changes in {count(len(after.applications or ()), 'application')}."
-    if notes:
-        nothing = f"Found no difference in the {count(len(common), 'application')} that could be compared."
+    notes = _describe_limits(before, after, rows)
+    no_changes = _describe_no_changes(before.state, after.state, is_partial=bool(notes))
     if ctx.meta.get("form") == "markdown":
-        click.echo("\n\n".join((format_markdown(rows) if rows else nothing, *map(_escape, notes))))
+        comment = format_markdown(rows) if rows else no_changes
+        click.echo("\n\n".join((comment, *map(_escape, notes))))
         return
-    first = [row for row in rows if row.area not in VERBS]
-    width = max((len(row.name) for row in first), default=0)
-    told = [(f"{row.name:{width}}  {row.before or 'new'} → {row.after}".replace("`", ""), row.area) for row in first]
-    names = {area: [f"{row.name} {row.after}".strip() for row in rows if row.area == area] for area in VERBS}
-    told += [(shorten(some, MAX_NAMED), area) for area, some in names.items() if some]
-    told += [(warning, "Check") for warning in _warn_of_removals(rows)]
-    findings = [Finding("change", plain(text), area) for text, area in told] or [Finding("ok", nothing)]
+    findings = list(_list_findings(rows)) or [Finding("ok", no_changes)]
     show([*findings, *(Finding("warning", plain(note)) for note in notes)])
+
+
+def _describe_no_changes(before: State, after: State, *, is_partial: bool) -> str:
+    if is_partial:
+        common = [name for name in after.applications or () if find_counterpart(name, before)]
+        return f"Found no difference in the {count(len(common), 'application')} that could be compared."
+    return f"No changes in {count(len(after.applications or ()), 'application')}."
+
+
+def _list_findings(rows: list[Row]) -> Iterator[Finding]:
+    """Yield the terminal's lines: one for each change in access, health or a share, then one for each other kind."""
+    detailed = [row for row in rows if row.area not in VERBS]
+    width = max((len(row.name) for row in detailed), default=0)
+    for row in detailed:
+        line = f"{row.name:{width}}  {row.before or 'new'} → {row.after}"
+        yield Finding("change", plain(line.replace("`", "")), row.area)
+    for area in VERBS:
+        if names := [f"{row.name} {row.after}".strip() for row in rows if row.area == area]:
+            yield Finding("change", plain(shorten(names, MAX_NAMED)), area)
+    for warning in _warn_of_removals(rows):
+        yield Finding("change", plain(warning), "Check")
 
 
 # --- what is compared
@@ -155,42 +171,64 @@ def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
 
 
 def _read_both(settings: Settings, *names: str | None) -> list[Side]:
-    kinds = {
-        not (DAY.fullmatch(name) or name.endswith((".json", ".age")) or Path(name).is_file()) for name in names if name
-    }
-    if len(kinds) > 1:
+    """Return the two sides to compare. If either only has public names, both are redacted, so that names match."""
+    are_commits = [_is_commit(name) for name in names if name]
+    if any(are_commits) and not all(are_commits):
         raise SettingsError("Compare two commits, or two dates or snapshots.")
     snapshot = Path(settings.snapshot or name_snapshot())
-    has_commits = True in kinds
-    # A commit is the GitOps repository's, unless the site has none, and has a snapshot that Git can't compare.
-    of_git = has_commits and bool(settings.sources.gitops or not is_encrypted(snapshot))
-    read: list[FactSet | State]
-    if of_git:
-        read = [_read_commit(settings, name) for name in names]
-    elif has_commits:
-        read = [_read_committed_snapshot(settings, snapshot, name) for name in names]
+    sources: Sequence[FactSet | State]
+    if any(are_commits):
+        sources = _read_commits(settings, snapshot, names)
     else:
         read = [_read(settings, name, place) for place, name in enumerate(names)]
-    read = [_add_statements(side, settings) if isinstance(side, FactSet) else side for side in read]
-    if of_git and not any(
-        isinstance(read_side, FactSet) and seen(read_side.declared_applications) for read_side in read
-    ):
+        sources = [_add_statements(source, settings) if isinstance(source, FactSet) else source for source in read]
+    has_day = any(isinstance(source, State) for source in sources)  # a date gives a day of the history
+    if _needs_redaction(settings, sources, has_day=has_day):
+        return _take_redacted_sides(settings, snapshot, sources, has_day=has_day)
+    return [_take_side(source, has_day=has_day) for source in sources]
+
+
+def _is_commit(name: str) -> bool:
+    """Return whether an argument is taken for a Git ref, since it's neither a date nor a snapshot's file."""
+    return not (DAY.fullmatch(name) or name.endswith((".json", ".age")) or Path(name).is_file())
+
+
+def _read_commits(settings: Settings, snapshot: Path, commits: Sequence[str | None]) -> list[FactSet]:
+    """Return the facts of each commit, with the owner's statements."""
+    # A commit is the GitOps repository's, unless the site has none, and has a snapshot that Git can't compare.
+    if not settings.sources.gitops and is_encrypted(snapshot):
+        committed = [_read_committed_snapshot(settings, snapshot, commit) for commit in commits]
+        return [_add_statements(facts, settings) for facts in committed]
+    declared = [_read_commit(settings, commit) for commit in commits]
+    stated = [_add_statements(facts, settings) for facts in declared]
+    if not any(seen(facts.declared_applications) for facts in stated):
         raise SettingsError("Found no applications of Argo CD or Flux. Name your GitOps repository: --from FOLDER")
-    shown = [side for side in read if isinstance(side, FactSet)]
-    has_day = len(shown) < len(read)
+    return stated
+
+
+def _needs_redaction(settings: Settings, sources: Sequence[FactSet | State], *, has_day: bool) -> bool:
+    """Return whether a side is a day of the history or a public snapshot. The demo is never redacted."""
+    fact_sets = [source for source in sources if isinstance(source, FactSet)]
     has_demos_day = has_day and settings.is_example and not Path(settings.history).exists()
-    is_demo = has_demos_day or any(facts.example for facts in shown)
-    if is_demo or not (has_day or any(facts.edition == "public" for facts in shown)):
-        return [_take_side(side, has_day=has_day) for side in read]
-    if not shown and snapshot.is_file():  # it says which names are public, as it does for a build
-        shown.append(open_snapshot(snapshot, settings.aliases).facts)
-    redactor = make_redactor(settings, tuple(shown), ignore)
-    redacted = {id(facts): redactor.redact(facts) for facts in shown}  # only then is it known what's hidden
+    if has_demos_day or any(facts.example for facts in fact_sets):
+        return False
+    return has_day or any(facts.edition == "public" for facts in fact_sets)
+
+
+def _take_redacted_sides(
+    settings: Settings, snapshot: Path, sources: Sequence[FactSet | State], *, has_day: bool
+) -> list[Side]:
+    """Return the sides with the names that are public today, and save their aliases."""
+    fact_sets = [source for source in sources if isinstance(source, FactSet)]
+    if not fact_sets and snapshot.is_file():  # it says which names are public, as it does for a build
+        fact_sets.append(open_snapshot(snapshot, settings.aliases).facts)
+    redactor = make_redactor(settings, tuple(fact_sets), ignore)
+    redacted = {id(facts): redactor.redact(facts) for facts in fact_sets}  # only then is it known what's hidden
     sides: list[Side] = []
-    for side in read:
-        public = redacted.get(id(side), side)
-        taken = _take_side(public, has_day=has_day)
-        sides.append(taken._replace(state=rename_lines([taken.state], redactor.recall)[0]))
+    for source in sources:
+        public = redacted.get(id(source), source)
+        side = _take_side(public, has_day=has_day)
+        sides.append(side._replace(state=rename_lines([side.state], redactor.recall)[0]))
     write_aliases(settings, redactor, ignore)
     return sides
 
@@ -379,23 +417,35 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
     later = after.applications.get(name)
     old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
-    may_be_split = not old_name and before.state.gaps != after.state.gaps and (later is None or later.is_local)
+
+    # What only one side couldn't read, a gap, must not look like a change.
+    may_be_local = later is None or later.is_local
+    may_be_split = not old_name and before.state.gaps != after.state.gaps and may_be_local
     if may_be_split and not _has_new_host(new, before):
-        return  # the gap may have split it from another application
+        return  # it looks new, but the gap may have split it from another application
     if old != new and (_may_hide(before, old, after, new) or _may_hide(after, new, before, old)):
-        return
+        return  # the side with less access may lack the routes
+    # Without Traefik's arguments, a route that it drops looks like a working one.
     if _may_hide_rejection(after, before, earlier) and _only_adds_named_hosts(earlier, old, new):
         return
     if _may_hide_rejection(before, after, later) and _only_adds_named_hosts(later, new, old):
         return
+
     if is_opened(old, new):
         yield Row("Opened", name, _word_access(old, network), _word_access(new, network))
     elif old and old != new:
         yield Row("Reached", name, _word_access(old, network), _word_access(new, network))
-    elif earlier and later and (earlier.charts, earlier.images) == (later.charts, later.images):
-        was, now = (application.declared and application.declared.history for application in (earlier, later))
-        if was != now and bool(earlier.declared) == bool(later.declared):
-            yield Row("Changed", name)
+    elif earlier and later and _has_changed_at_same_version(earlier, later):
+        yield Row("Changed", name)
+
+
+def _has_changed_at_same_version(earlier: Application, later: Application) -> bool:
+    """Return whether the Git log of an application's files differs, while its charts and images are the same."""
+    if (earlier.charts, earlier.images) != (later.charts, later.images):
+        return False
+    if not (earlier.declared and later.declared):
+        return False
+    return earlier.declared.history != later.declared.history
 
 
 def _only_adds_named_hosts(application: Application | None, access: Access | None, other: Access | None) -> bool:
@@ -468,20 +518,35 @@ def _word_access(access: Access | None, network: str) -> str:
 
 def format_markdown(rows: list[Row]) -> str:
     """Return the pull request comment: a title with the most important change, and a table of all."""
-    names = {area: [difference.name for difference in rows if difference.area == area] for area in AREAS}
-    told = {area: shorten(some, MAX_NAMED) for area, some in names.items()}
-    parts = [f"opens {told['Opened']} to the internet"] if names["Opened"] else []
-    parts += [f"changes how people reach {told['Reached']}"] if names["Reached"] and not parts else []
-    parts += [f"{verb} {told[area]}" for area, verb in VERBS.items() if names[area] and not names["Opened"]]
-    title = f"This {' and '.join(filter(None, (', '.join(parts[:-1]), parts[-1])))}" if parts else "What changed"
-    lines = [f"### {_escape(title)}", ""]
+    lines = [f"### {_escape(_write_title(rows))}", ""]
     for warning in _warn_of_removals(rows):
         lines += [_escape(warning), ""]
     lines += ["| | | Before | After |", "|---|---|---|---|"]
-    for area, *cells, _users in (row for row in rows if row.area != "Changed" or row.after):
-        lines.append(f"| {' | '.join(('**Check**' if area in AREAS[:3] else area, *map(_escape, cells)))} |")
-    others = _escape(", ".join(row.name for row in rows if row.area == "Changed" and not row.after))
-    return "\n".join((*lines, *(("", f"Changed without a new version: {others}.") if others else ())))
+    same_version = []
+    for row in rows:
+        if row.area == "Changed" and not row.after:
+            same_version.append(row.name)
+            continue
+        needs_review = row.area in AREAS[:3]
+        label = "**Check**" if needs_review else row.area
+        lines.append(f"| {label} | {_escape(row.name)} | {_escape(row.before)} | {_escape(row.after)} |")
+    if others := _escape(", ".join(same_version)):
+        lines += ["", f"Changed without a new version: {others}."]
+    return "\n".join(lines)
+
+
+def _write_title(rows: list[Row]) -> str:
+    """Return a title like `This adds wiki and upgrades Immich`. What's opened to the internet has it to itself."""
+    names = {area: [row.name for row in rows if row.area == area] for area in AREAS}
+    listed = {area: shorten(names[area], MAX_NAMED) for area in AREAS if names[area]}
+    if "Opened" in listed:
+        return f"This opens {listed['Opened']} to the internet"
+    verbs = {"Reached": "changes how people reach", **VERBS}
+    clauses = [f"{verb} {listed[area]}" for area, verb in verbs.items() if area in listed]
+    if not clauses:
+        return "What changed"
+    *others, last = clauses
+    return f"This {', '.join(others)} and {last}" if others else f"This {last}"
 
 
 def _escape(text: str) -> str:
