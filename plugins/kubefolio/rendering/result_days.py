@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
+from typing import NamedTuple
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import decide, list_targets
@@ -34,47 +35,41 @@ class Days:
     """On how many days it was missed; empty if no day's value was off target."""
 
 
+class _Tally(NamedTuple):
+    """How many days are on record, and how they did against the target."""
+
+    days: int
+    met: int
+    missed: int
+    doubtful: int
+    unknown: int
+
+
 def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
-    """Return the days of a result; None if it's text, or if no day before today has a value."""
+    """Return a chart of each day's worst value, and how often the target was met; None for text or without a past."""
     taken = verdict.taken
     if not (taken and taken.observed_at) or taken.measure.unit == "text":
         return None
     claim = verdict.claim
     unit = taken.measure.unit
     first_day = taken.observed_at.toordinal() - _TODAY
+    # Uptime and traffic have records of whole days. Other measures are only known from what each build saw.
     ranges = _list_own_ranges(taken.list_days, first_day) if taken.list_days else _list_ranges(taken, first_day, past)
-    with_value = {day: seen for day, seen in ranges.items() if seen.least <= seen.most}
+    with_value = {day: seen for day, seen in ranges.items() if _has_value(seen)}
     is_on_target = build_test(parse_terms(claim.expect), unit, claim.tolerance)
     values = {day: _pick_worst(seen, is_on_target, claim) for day, seen in with_value.items() if day >= 0}
     if not values.keys() - {_TODAY}:
         return None
 
-    good_days = {day for day, value in values.items() if is_on_target(value) is True}
-    answers = {day: _decide_day(claim, taken.measure, ranges[day]) for day in values}
-    met = {day for day in good_days if answers[day]}
-    bad = {day for day in values if answers[day] is False or not (day in good_days or taken.list_days)}
-    if verdict.outcome != "holds" and not taken.list_days:
-        met.discard(_TODAY)
-    days = sum(day >= max(0, min(with_value)) for day in ranges)
+    on_target = {day: is_on_target(value) is True for day, value in values.items()}
+    tally = _count_days(verdict, taken, ranges, on_target)
     targets = list_targets(claim, unit)
     drawn = [*values.values(), *targets]
     heights = _scale(drawn, bottom=min(drawn) if unit == "ratio" else min(0, *drawn))
     least = format_value(min(values.values()), unit)
     most = format_value(max(values.values()), unit)
-    summary = _summarise(len(met), days, days - len(met) - len(bad), is_of_builds=not taken.list_days)
-    if taken.list_days and taken.age and len(met) == days:  # its first day and today are only parts of a day
-        summary = tr("reached on every day so far")
-    missed = {day for day in bad if answers[day] is False}
-    if verdict.outcome == "fails" and not taken.list_days:
-        missed.add(_TODAY)
-    misses = _describe_misses(len(missed), len(bad - missed), days, is_of_builds=not taken.list_days)
-    if misses and verdict.outcome == "holds":
-        form = mark("met overall, but {missed}") if taken.list_days else mark("met now, but {missed}")
-        misses = tr(form, missed=misses)
-    if taken.list_days and verdict.outcome == "fails" and bad:  # one day can be enough to miss a month
-        worst = most if parse_terms(claim.expect)[0].operator in ("<", "<=") else least
-        summary = tr("{reached}; worst day {value}", reached=summary, value=worst)
-        misses = tr("{reached}; worst day {value}", reached=misses, value=worst)
+    is_lower_better = parse_terms(claim.expect)[0].operator in ("<", "<=")
+    summary, misses = _describe_tally(verdict, taken, tally, worst=most if is_lower_better else least)
     return Days(
         path=_draw({day: heights[value] for day, value in sorted(values.items())}),
         target_heights=[heights[target] for target in targets],
@@ -82,6 +77,53 @@ def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
         summary=summary,
         misses=misses,
     )
+
+
+def _has_value(seen: DayRange) -> bool:
+    return seen.least <= seen.most
+
+
+def _count_days(
+    verdict: Verdict, taken: Measurement, ranges: Mapping[int, DayRange], on_target: Mapping[int, bool]
+) -> _Tally:
+    """Count the chart's days since the first value. `on_target` judges each day's worst value, without its bounds."""
+    is_of_builds = not taken.list_days
+    met: set[int] = set()
+    missed: set[int] = set()
+    doubtful: set[int] = set()
+    for day, is_on_target in on_target.items():
+        answer = _decide_day(verdict.claim, taken.measure, ranges[day])
+        if answer is False:
+            missed.add(day)
+        elif answer and is_on_target:
+            met.add(day)
+        elif is_of_builds and not is_on_target:
+            doubtful.add(day)
+    # This build is one of today's, so today can't be better than its verdict.
+    if is_of_builds and verdict.outcome != "holds":
+        met.discard(_TODAY)
+    first_with_value = min(day for day, seen in ranges.items() if _has_value(seen))
+    days = sum(day >= max(0, first_with_value) for day in ranges)
+    unknown = days - len(met) - len(missed) - len(doubtful)
+    if is_of_builds and verdict.outcome == "fails":
+        missed.add(_TODAY)
+    return _Tally(days, len(met), len(missed), len(doubtful - missed), unknown)
+
+
+def _describe_tally(verdict: Verdict, taken: Measurement, tally: _Tally, worst: str) -> tuple[str, str]:
+    """Return words for the days that met the target, and for those that missed it."""
+    is_of_builds = not taken.list_days
+    summary = _summarise(tally.met, tally.days, tally.unknown, is_of_builds=is_of_builds)
+    if not is_of_builds and taken.age and tally.met == tally.days:  # its first day and today are only parts of a day
+        summary = tr("reached on every day so far")
+    misses = _describe_misses(tally.missed, tally.doubtful, tally.days, is_of_builds=is_of_builds)
+    if misses and verdict.outcome == "holds":
+        form = mark("met now, but {missed}") if is_of_builds else mark("met overall, but {missed}")
+        misses = tr(form, missed=misses)
+    if not is_of_builds and verdict.outcome == "fails" and tally.missed:  # one day can be enough to miss a month
+        summary = tr("{reached}; worst day {value}", reached=summary, value=worst)
+        misses = tr("{reached}; worst day {value}", reached=misses, value=worst)
+    return summary, misses
 
 
 def _list_own_ranges(list_days: ListDays, first_day: int) -> dict[int, DayRange]:
