@@ -111,30 +111,29 @@ def draw_chart(
         return Markup()
     peak = max(shown, key=_VALUE)
     lowest = min(map(_VALUE, shown))
+    # A limit far above the values would flatten the line, so only the legend has it.
     drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
     highest = max((peak.value, *map(_VALUE, drawn)))
+
     divisor, symbol = _choose_scale(unit, top or headline or max(highest, -lowest))
     is_whole = unit == "count" and all(float(point.value).is_integer() for point in shown)
     axis_bottom = -_round_up(-lowest / divisor, is_whole=is_whole) if lowest < 0 else 0
-    if top and highest <= _OVERSHOOT * top:
+    if top and highest <= _OVERSHOOT * top:  # the values fit the capacity
         axis_top = top / divisor
-    elif axis_bottom and highest <= 0:
+    elif axis_bottom and highest <= 0:  # the whole line is at or below zero
         axis_top = 0
     else:
         step = max(divisor, _choose_scale(unit, highest)[0])  # a limit of 2 GiB ends the axis at 2,048 MiB
         axis_top = _round_up(highest / step, is_whole=is_whole) * (step / divisor)
+
     frame = _lay_out(window, current_language().code)
-    lines = [fill(_MARK, mark.kind, _write_number(-mark.value / divisor), frame.steps) for mark in drawn]
+    shapes = [fill(_MARK, mark.kind, _write_number(-mark.value / divisor), frame.steps) for mark in drawn]
     line = _trace(shown, frame, divisor)
     if dots := "".join(_LONE_POINT.findall(line)):
-        lines.append(fill('<g class="is-dots"><path d="{}"/></g>', dots))
-    legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
-    legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
-    if len(shown) > 1 and window.step_s < _DAY_S and (window.end - shown[-1].at).total_seconds() >= window.step_s / 2:
-        until = format_day(shown[-1].at, window.end, clock=True)
-        legend.append(fill(" <span>{}</span>", tr("Last point on {time} UTC", time=until)))
-    if peaks and headline > peak.value:
-        peak = Point(window.end, headline)
+        shapes.append(fill('<g class="is-dots"><path d="{}"/></g>', dots))
+    legend = _write_legend(marks, drawn, shown, window)
+    # "Highest" below the chart must not be less than the present amount above it.
+    stated_peak = Point(window.end, headline) if peaks and headline > peak.value else peak
     return fill(
         _CHART,
         _label_values(axis_top, axis_bottom, symbol, current_language().code),
@@ -145,12 +144,23 @@ def draw_chart(
         frame.start,
         window.step_s,
         symbol,
-        Markup().join(lines),
+        Markup().join(shapes),
         line,
         frame.dates,
-        _describe_peak(peak, lowest if len(shown) > 1 else None, unit, window, peaks),
-        Markup().join(legend),
+        _describe_peak(stated_peak, lowest if len(shown) > 1 else None, unit, window, peaks),
+        legend,
     )
+
+
+def _write_legend(marks: Sequence[Mark], drawn: Sequence[Mark], points: Sequence[Point], window: Window) -> Markup:
+    """Return the marks' texts, the drawn ones first, and the time of the last point if the line ends early."""
+    legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
+    legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
+    ends_early = (window.end - points[-1].at).total_seconds() >= window.step_s / 2
+    if ends_early and len(points) > 1 and window.step_s < _DAY_S:
+        until = format_day(points[-1].at, window.end, clock=True)
+        legend.append(fill(" <span>{}</span>", tr("Last point on {time} UTC", time=until)))
+    return Markup().join(legend)
 
 
 def format_amount(value: float, unit: Unit) -> str:

@@ -10,12 +10,14 @@ from markupsafe import Markup
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
+from kubefolio.facts.metrics import Point
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import list_running
 from kubefolio.rendering.components.chart import Mark, Window, draw_chart
+from kubefolio.rendering.components.usage import Use
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, read_amount
 from kubefolio.rendering.pages.metrics.rankings import list_measured_volumes
@@ -38,24 +40,32 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
     window = world.find_week(STEP_OF_USE_S)
     running = list_running(application.pods) if world.site.shows_gaps else []
     for resource, use in zip((CPU, MEMORY), world.usage[application], strict=False):
-        if use.step_s:
-            now = read_amount(resource, world.current_usage.get(application))
-            amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
-            title = tr_known(use.title)
-            points = () if isinstance(use.points, Missing) else use.points
-            if resource is CPU and world.partly_watched:
-                points = tuple(point for point in points if point.at not in world.partly_watched)
-            peaks = world.peaks.get((application, resource.name))
-            if peaks and not points:  # a short job runs between two points
-                points = (max(peaks.points, key=lambda point: point.value),)
-            if now and not peaks and all(now.value > point.value for point in points):
-                peaks = Peaks(is_partial=True)
-            marks = list(_list_marks(resource, running))
-            headline = now.value if now else 0
-            if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):
-                yield UsageChart(title, amount, "", drawing)
+        if not use.step_s:  # there's only the current value
+            continue
+        now = read_amount(resource, world.current_usage.get(application))
+        amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
+        title = tr_known(use.title)
+        peaks = world.peaks.get((application, resource.name))
+        points = _choose_points(world, resource, use, peaks)
+        # The query for peaks may have failed, but the week's highest value is at least the present one.
+        if now and not peaks and all(now.value > point.value for point in points):
+            peaks = Peaks(is_partial=True)
+        marks = list(_list_marks(resource, running))
+        headline = now.value if now else 0
+        if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):
+            yield UsageChart(title, amount, "", drawing)
     if world.volume_weeks and application.claims:
         yield from _chart_fullest_volume(world, application, window)
+
+
+def _choose_points(world: World, resource: Resource, use: Use, peaks: Peaks | None) -> tuple[Point, ...]:
+    """Return the week's reliable points, or without any, its highest peak."""
+    points = () if isinstance(use.points, Missing) else use.points
+    if resource is CPU and world.partly_watched:  # an average of which Prometheus missed a part would look like a dip
+        points = tuple(point for point in points if point.at not in world.partly_watched)
+    if peaks and not points:  # a short job runs between two points
+        return (max(peaks.points, key=lambda point: point.value),)
+    return points
 
 
 def _chart_fullest_volume(world: World, application: Application, window: Window) -> Iterator[UsageChart]:

@@ -56,27 +56,28 @@ class Breakdown:
     def __init__(self, world: World, ranking: Ranking, totals: Mapping[Resource, Total | None]) -> None:
         self._world = world
         self._ranking = ranking
-        self._is_usage = bool(ranking.sources)
+        self._is_usage = bool(ranking.sources)  # without metrics, the tables have the pods' requests instead
         self._resources = [resource for resource in ranking.resources if resource is not DISK]
         self._totals = {
-            resource: total
-            for resource, total in totals.items()
-            if resource in self._resources and total and total.nodes and total.is_requested is not self._is_usage
+            resource: total for resource, total in totals.items() if total and self._can_add_up_to(resource, total)
         }
-        hidden = {(pod.namespace, pod.name) for application in world.hidden for pod in application.pods}
-        placed = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
-        hidden.update((pod.namespace, pod.name) for pod in placed if is_hidden(pod.name, pod.namespace))
-        self._pods = [pod for pod in placed if (pod.namespace, pod.name) not in hidden]
-        self._hidden_pods = [pod for pod in placed if (pod.namespace, pod.name) in hidden]
-        self._has_hidden = bool(world.hidden or hidden)
+        self._pods, self._hidden_pods = _split_scheduled_pods(world)
+        self._has_hidden = bool(world.hidden or self._hidden_pods)
         # Where the audit is private, a small rest of the requests would tell that applications lack them.
         self._has_rest = self._is_usage or world.site.shows_gaps
+        # The rows only add up to the cluster's total if every pod was read, and can be given an amount.
         can_measure = world.pod_meter is not None or not self._is_usage
         self._has_all_pods = self._has_rest and can_measure and not world.facts.pods.gap()
+        # Missing requests are a failed check, so they only stand beside the usage where the site names such gaps.
         self.shows_requests = self._is_usage and world.site.shows_gaps and not world.facts.pods.gap()
         self.notes = [] if self._has_all_pods else [tr("The rest of the total is not listed.")]
         self.by_application = self._list_applications()
         self.by_namespace = self._list_namespaces() if self._has_all_pods and ranking.rows else None
+
+    def _can_add_up_to(self, resource: Resource, total: Total) -> bool:
+        """Return whether a total is of known nodes, and counts the same as the rows: usage, or requests."""
+        is_usage = not total.is_requested
+        return resource in self._resources and bool(total.nodes) and is_usage == self._is_usage
 
     def _list_applications(self) -> Table:
         ranking = self._ranking
@@ -212,6 +213,16 @@ class Breakdown:
             return []
         amounts = [resource.add_requests(pods) for resource in resources]
         return [one.format(amount) if amount else tr("None") for one, amount in zip(resources, amounts, strict=True)]
+
+
+def _split_scheduled_pods(world: World) -> tuple[list[Pod], list[Pod]]:
+    """Return the unfinished pods that have a node: those that may be shown, and those that the owner hides."""
+    scheduled = [pod for pod in seen(world.facts.pods) if pod.node and not pod.is_finished]
+    hidden_keys = {(pod.namespace, pod.name) for application in world.hidden for pod in application.pods}
+    hidden_keys.update((pod.namespace, pod.name) for pod in scheduled if is_hidden(pod.name, pod.namespace))
+    shown = [pod for pod in scheduled if (pod.namespace, pod.name) not in hidden_keys]
+    hidden = [pod for pod in scheduled if (pod.namespace, pod.name) in hidden_keys]
+    return shown, hidden
 
 
 def _read_values(parts: Sequence[_Part], resource: Resource) -> list[float]:

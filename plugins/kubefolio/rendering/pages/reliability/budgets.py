@@ -68,23 +68,33 @@ def summarise_budgets(windows: Windows, availabilities: Availabilities, untarget
     measured = {objective: window for objective, window in windows.items() if isinstance(window, Window)}
     if not measured or any(availability.is_incomplete for availability in availabilities.values()):
         return tr("Reliability")
-    if all(objective.id in untargeted for objective in windows):
+    if all(objective.id in untargeted for objective in windows):  # without a target, there's no error budget
         lowest = min(measured, key=lambda objective: measured[objective].share)
         return _summarise_uptime(tr_known(lowest.title), availabilities[lowest])
-    has_other_downtime = any(window.down_min for objective, window in measured.items() if objective.id in untargeted)
-    measured = {objective: window for objective, window in measured.items() if objective.id not in untargeted}
-    if not measured or (has_other_downtime and all(each.is_met(availabilities[each]) for each in measured)):
+    targeted = {objective: window for objective, window in measured.items() if objective.id not in untargeted}
+    if not targeted:
         return tr("Reliability")
+    has_other_downtime = any(window.down_min for objective, window in measured.items() if objective.id in untargeted)
+    if has_other_downtime and all(objective.is_met(availabilities[objective]) for objective in targeted):
+        return tr("Reliability")  # good news would pass over the outage of a service without a target
+    worst = _find_worst(targeted, availabilities)
+    return f"{tr_known(worst.title)}: {_summarise_window(worst, targeted[worst], availabilities[worst])}"
+
+
+def _find_worst(windows: Mapping[Objective, Window], availabilities: Availabilities) -> Objective:
+    """Return the objective with the worst verdict; of several, the one that used most of its error budget."""
 
     def rank(objective: Objective) -> tuple[int, float]:
-        window = measured[objective]
+        window = windows[objective]
         verdict = objective.is_met(availabilities[objective])
-        return (False, None, True).index(verdict), -window.down_min / (window.budget_min or 1)
+        budget_used = window.down_min / (window.budget_min or 1)
+        return (False, None, True).index(verdict), -budget_used
 
-    telling = [objective for objective, window in measured.items() if window.down_min or window.held_min >= DAY_MIN]
-    has_downtime = any(window.down_min for window in measured.values())
-    worst = min(telling if has_downtime else measured, key=rank)
-    return f"{tr_known(worst.title)}: {_summarise_window(worst, measured[worst], availabilities[worst])}"
+    if not any(window.down_min for window in windows.values()):
+        return min(windows, key=rank)
+    # An objective that's only in doubt for having less than a day on record must not displace real downtime.
+    candidates = [objective for objective, window in windows.items() if window.down_min or window.held_min >= DAY_MIN]
+    return min(candidates, key=rank)
 
 
 def _summarise_uptime(title: str, availability: Measurement) -> str:

@@ -44,8 +44,10 @@ def summarise_days(days: Sequence[Day], watched: str = "") -> str:
     "Without an outage" is only true of the `watched` objectives, so that heading names them.
     """
     bad = {day.date for day in days if _is_bad(day)}
+    # Counters tell how much failed while Prometheus was down, but not on which day.
     doubtful = {day.date for day in days if day.is_doubtful} - bad
     first_measured = min((day.date for day in days if day.share is not None), default=date.max)
+    # The time before the records begin is no gap in them, so their first day is left out.
     unknown = {day.date for day in days if day.is_gappy and day.date > first_measured} - bad - doubtful
     count = len({day.date for day in days if day.date >= first_measured})
     phrases = []
@@ -57,13 +59,18 @@ def summarise_days(days: Sequence[Day], watched: str = "") -> str:
         phrases.append(trn("{count} partly unknown", "{count} partly unknown", len(unknown)))
     if phrases:
         return trn("{count} calendar day: {days}", "{count} calendar days: {days}", count, days=", ".join(phrases))
-    minutes = min((day.measured_min for day in days if day.date == first_measured), default=0)
-    minutes += sum({day.date: day.minutes for day in days if day.date > first_measured}.values())
-    if whole_days := count_days(timedelta(minutes=minutes)):
-        heading = trn("{count} day without an outage", "{count} days without an outage", whole_days)
-    else:
-        heading = tr("{time} without an outage", time=describe_minutes(minutes))
+    heading = _describe_time_without_outage(days, first_measured)
     return f"{watched}: {heading}" if watched else heading
+
+
+def _describe_time_without_outage(days: Sequence[Day], first_measured: date) -> str:
+    """Return words for the time on record. It's counted in minutes, since half an hour isn't a day."""
+    first_day_min = min((day.measured_min for day in days if day.date == first_measured), default=0)
+    minutes_by_date = {day.date: day.minutes for day in days if day.date > first_measured}  # objectives share dates
+    minutes = first_day_min + sum(minutes_by_date.values())
+    if whole_days := count_days(timedelta(minutes=minutes)):
+        return trn("{count} day without an outage", "{count} days without an outage", whole_days)
+    return tr("{time} without an outage", time=describe_minutes(minutes))
 
 
 def draw_months(objective: Objective, days: Sequence[Day], outages: Sequence[Outage]) -> Months:
