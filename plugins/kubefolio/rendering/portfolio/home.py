@@ -127,24 +127,36 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
             down = 0 if isinstance(window, Missing) else window.shown_down_min
             words = trn("{count} minute down", "{count} minutes down", down) if down else ""
             return words, f"{world.root}{RELIABILITY}"
-    address = f"{world.root}{APPLICATIONS}"
-    rest = 0
     if id_ == "gitops.share":
-        address = f"{world.root}{DELIVERY}"
         unmanaged = world.measured.get("gitops.unmanaged", taken).value
-        rest = unmanaged if isinstance(unmanaged, int) and world.site.shows_audit else 0
-    elif target.target == ALL and isinstance(taken.value, int):
-        of_all = world.measured.get(target.names[1], taken)
-        whole = of_all.value
-        rest = whole - taken.value if isinstance(whole, int) else 0
-        omits_stopped = target.names[1] == "applications.active" and not of_all.measure.is_owners
-        total = world.measured["applications.total"].value if omits_stopped else None
-        off = total - whole if isinstance(total, int) and isinstance(whole, int) else 0
-        if off and not rest:
-            return trn("{count} more is stopped", "{count} more are stopped", off), address
-        address = _find_list(world, taken, rest)
-    is_listed = rest and address and world.site.places.has(address)
-    return trn("The one that isn't", "The {count} that aren't", rest) if is_listed else "", address
+        # What isn't managed through Git is part of the audit.
+        missed = unmanaged if isinstance(unmanaged, int) and world.site.shows_audit else 0
+        return _link_to_missed(world, missed, f"{world.root}{DELIVERY}")
+    if target.target == ALL and isinstance(taken.value, int):  # such as "all nodes are ready"
+        _, total_name = target.names
+        total = world.measured.get(total_name, taken)
+        missed = total.value - taken.value if isinstance(total.value, int) else 0
+        # An application that's scaled to zero is no miss, but it explains why the total is lower than the list's.
+        stopped = _count_stopped(world, total) if total_name == "applications.active" else 0
+        if stopped and not missed:
+            return trn("{count} more is stopped", "{count} more are stopped", stopped), f"{world.root}{APPLICATIONS}"
+        return _link_to_missed(world, missed, _find_list(world, taken, missed))
+    return "", f"{world.root}{APPLICATIONS}"
+
+
+def _count_stopped(world: World, active: Measurement) -> int:
+    """Return how many applications `applications.active` leaves out; 0 if that isn't known."""
+    if active.measure.is_owners:  # the owner's measure of that name may count something else
+        return 0
+    total = world.measured["applications.total"].value
+    return total - active.value if isinstance(total, int) and isinstance(active.value, int) else 0
+
+
+def _link_to_missed(world: World, missed: int, address: str) -> tuple[str, str]:
+    """Return the text and URL of a link to those that miss a target; no text if the site lacks that page."""
+    if missed and address and world.site.places.has(address):
+        return trn("The one that isn't", "The {count} that aren't", missed), address
+    return "", address
 
 
 def _find_list(world: World, taken: Measurement, missed: int) -> str:

@@ -61,10 +61,32 @@ def build_head(portfolio: Portfolio, address: str, title: str, description: str)
     """Return the metadata in a page's <head>; title and description are plain text, or encoded on generated pages."""
     root = portfolio.site_url
     name = portfolio.site_name
+    lines = []
+    for tag, value in _list_preview_tags(portfolio, address, title, description):
+        if value:
+            attribute = "property" if tag.startswith("og:") else "name"
+            lines.append(fill('<meta {}="{}" content="{}">', attribute, tag, encode(value)))
+    if root:
+        # Paths without a host: the theme looks for a sitemap next to each alternate, and may only ask this site.
+        feed = '<link rel="alternate" type="application/atom+xml" title="{}" href="{}">'
+        lines.append(fill(feed, encode(name), encode(f"{urlsplit(root).path}{FEED}")))
+    profile = portfolio.profile
+    is_home = not address
+    describes_owner = profile.name or profile.role or profile.lead or profile.email or profile.links
+    if is_home and root and describes_owner:
+        lines.append(_person(profile, name, root))
+    return Markup("\n").join(lines)
+
+
+def _list_preview_tags(portfolio: Portfolio, address: str, title: str, description: str) -> list[tuple[str, str]]:
+    """Return the tags of a page's link preview. Open Graph needs absolute URLs, so they're empty without `site_url`."""
+    root = portfolio.site_url
+    name = portfolio.site_name
     is_home = not address
     is_project = any(project.address == address for project in portfolio.projects)
-    image = root and f"{root}{_card(address) if is_project else f'{CARDS}home.png'}"
-    tags = [
+    card = _card(address) if is_project else f"{CARDS}home.png"
+    image = root and f"{root}{card}"
+    return [
         ("og:type", "website" if is_home else "article"),
         ("og:site_name", name),
         ("og:title", name if is_home else _plain(title) or name),
@@ -75,19 +97,6 @@ def build_head(portfolio: Portfolio, address: str, title: str, description: str)
         ("og:image:height", "630" if image else ""),
         ("twitter:card", "summary_large_image" if image else "summary"),
     ]
-    lines = [
-        fill('<meta {}="{}" content="{}">', "property" if tag.startswith("og:") else "name", tag, encode(value))
-        for tag, value in tags
-        if value
-    ]
-    if root:
-        # Paths without a host: the theme looks for a sitemap next to each alternate, and may only ask this site.
-        feed = '<link rel="alternate" type="application/atom+xml" title="{}" href="{}">'
-        lines.append(fill(feed, encode(name), encode(f"{urlsplit(root).path}{FEED}")))
-    profile = portfolio.profile
-    if is_home and root and (profile.name or profile.role or profile.lead or profile.email or profile.links):
-        lines.append(_person(profile, name, root))
-    return Markup("\n").join(lines)
 
 
 def _plain(text: str) -> str:

@@ -93,16 +93,22 @@ class ShownLists:
     def describe_gaps(self, keys: Iterable[str], application: Application | None = None) -> Iterator[str]:
         """Yield a sentence for each reason why these lists may be incomplete: for one application, or for all."""
         tables = [self.tables[key] for key in keys if key in self.tables]
-        kinds = defaultdict[Cause, set[str]](set)
+        unread_kinds = defaultdict[Cause, set[str]](set)
         for table in tables:
             for gap in table.gaps:
-                if not (application and gap.partial and gap.partial.covers(application.namespace)):
-                    kinds[gap.cause].add(gap.kind)
-            if table.lacks_details and LISTINGS[table.key].newer_details:
+                # A dump of some namespaces lacks nothing for an application in one of them.
+                is_namespace_read = application and gap.partial and gap.partial.covers(application.namespace)
+                if not is_namespace_read:
+                    unread_kinds[gap.cause].add(gap.kind)
+            if table.lacks_details and LISTINGS[table.key].newer_details:  # as in a snapshot from before the lists
                 yield tr_known(LISTINGS[table.key].newer_details)
-        for cause, names in kinds.items():
-            named = name_first(sorted(names), _MAX_KINDS if application else len(names))
+        for cause, kinds in unread_kinds.items():
+            named = name_first(sorted(kinds), _MAX_KINDS if application else len(kinds))
             yield tr(_CAUSES.get(cause, _OTHER_CAUSE), kinds=named)
+        yield from self._describe_unrendered(tables, application)
+
+    def _describe_unrendered(self, tables: Iterable[Table], application: Application | None) -> Iterator[str]:
+        """Yield that Helm charts or Kustomize's remote bases weren't rendered, and how to render the charts."""
         count = max((table.unrendered for table in tables), default=0)
         if count and application is None:
             yield trn(
@@ -112,7 +118,8 @@ class ShownLists:
             )
         elif application and application.may_have_more:
             yield tr("Not all of its manifests were rendered, so objects may be missing here.")
-        if count and self._offers_helm and (application is None or (application.may_have_more and application.charts)):
+        may_lack_chart = application is None or (application.may_have_more and application.charts)
+        if count and self._offers_helm and may_lack_chart:
             yield tr("To let Helm render the charts, run: {command}", command="kubefolio init --pull-charts")
 
 

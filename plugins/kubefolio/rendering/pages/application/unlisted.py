@@ -13,29 +13,39 @@ from kubefolio.rendering.pages.application.storage import name_claim
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Detail, name_first
 from kubefolio.rendering.pages.search_terms import list_served_hosts
-from kubefolio.rendering.reference.shown import open_lists
+from kubefolio.rendering.reference.shown import ShownLists, open_lists
 
 _MAX_NAMES = 8
 _WITH_ROWS = (*RUNNING_KINDS, "Service", "PersistentVolumeClaim")
 
 
 def list_unlisted(world: World, application: Application) -> Iterator[Detail]:
-    """Yield the images and volumes without a row, as those in another cluster, and the other objects by kind."""
+    """Yield an application's images, volumes, hosts and other objects that have no row in the reference lists."""
     lists = open_lists(world)
+    yield from _list_images_without_row(lists, application)
+    if not application.is_local:  # as when Argo CD deploys it to another cluster, whose objects aren't read
+        yield from _list_volumes_without_row(lists, application)
+        if world.has_cluster:  # from Git alone, its hosts have rows
+            yield from (Detail(tr("Host"), host) for host in list_served_hosts(application))
+    if world.site.is_private and application.gitops:
+        names_by_kind = defaultdict(list)
+        for child in application.gitops.objects:
+            has_row = child.kind in _WITH_ROWS and application.is_local
+            if not has_row:
+                names_by_kind[child.kind].append(child.name)
+        yield from (Detail(kind, name_first(names_by_kind[kind], _MAX_NAMES)) for kind in sorted(names_by_kind))
+
+
+def _list_images_without_row(lists: ShownLists, application: Application) -> Iterator[Detail]:
     lines = (line for row in lists.select("images", application) for cell in row.cells for line in cell)
     with_row = {value.text for line in lines for value in line.values if isinstance(value, ImageName)}
-    yield from (Detail(tr("Image"), image) for image in application.images if image not in with_row)
-    if not application.is_local:
-        volumes = {row.name for row in lists.select("volumes", application)}
-        for claim in application.claims:
-            row_name = application.name if claim.named_by else claim.name
-            if row_name not in volumes:
-                yield Detail(tr("Volume"), name_claim(claim))
-    if world.has_cluster and not application.is_local:
-        yield from (Detail(tr("Host"), host) for host in list_served_hosts(application))
-    if world.site.is_private and application.gitops:
-        names = defaultdict(list)
-        for child in application.gitops.objects:
-            if child.kind not in _WITH_ROWS or not application.is_local:
-                names[child.kind].append(child.name)
-        yield from (Detail(kind, name_first(names[kind], _MAX_NAMES)) for kind in sorted(names))
+    return (Detail(tr("Image"), image) for image in application.images if image not in with_row)
+
+
+def _list_volumes_without_row(lists: ShownLists, application: Application) -> Iterator[Detail]:
+    with_row = {row.name for row in lists.select("volumes", application)}
+    for claim in application.claims:
+        # Where Git leaves a claim's name to a chart, it's only a guess, so the row has the application's name.
+        row_name = application.name if claim.named_by else claim.name
+        if row_name not in with_row:
+            yield Detail(tr("Volume"), name_claim(claim))

@@ -175,25 +175,29 @@ def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
         "team": tr("Team"),
         "class": tr("Storage class"),
     }
+    for key, title in titles.items():
+        values = {row.keys.get(key, "") for row in rows}
+        is_linked_to = key in ("has", "class")  # a link like `?class=longhorn` must work even if all rows match it
+        if len(values) <= 1 and not is_linked_to:
+            continue
+        if key in _WITH_SEVERAL:
+            values = {value for several in values for value in several.split()}
+        if options := _name_options(site, key, values):
+            yield Filter(key, title, options)
+    if nodes := {node for row in rows for node in row.nodes}:
+        yield Filter("node", tr("Node"), {node: node for node in sorted(nodes)})
+
+
+def _name_options(site: Site, key: str, values: Collection[str]) -> dict[str, str]:
+    """Return the label of each value of a filter: our own words in their fixed order, or else sorted names."""
     words: dict[str, Mapping[str, str]] = {
         "state": STATES,
         "has": TRAITS,
         "git": GIT,
         "zone": {zone: name_zone(site, zone) for zone in ZONES},
     }
-    for key, title in titles.items():
-        values = {row.keys.get(key, "") for row in rows}
-        if len(values) <= 1 and key not in ("has", "class"):
-            continue
-        if key in _WITH_SEVERAL:
-            values = {value for several in values for value in several.split()}
-        if key in words:
-            options = {value: tr(word) for value, word in words[key].items() if value in values}
-        elif key == "namespace":
-            options = {value: site.labels.of_namespace(value) for value in sorted(values)}
-        else:
-            options = {value: value for value in sorted(values) if value}
-        if options:
-            yield Filter(key, title, options)
-    if nodes := {node for row in rows for node in row.nodes}:
-        yield Filter("node", tr("Node"), {node: node for node in sorted(nodes)})
+    if key in words:
+        return {value: tr(word) for value, word in words[key].items() if value in values}
+    if key == "namespace":  # a private one shares its alias with an application of the same name, but not its label
+        return {value: site.labels.of_namespace(value) for value in sorted(values)}
+    return {value: value for value in sorted(values) if value}

@@ -34,26 +34,34 @@ def list_steps(
 ) -> Iterator[Step]:
     """Yield who can reach an entry and how; for a single application, also how it runs and what it stores."""
     first = members[0]
-    note = _explain_inside(members) if first.zone == "inside" else ""
-    if all(is_only_entrance(member.ways) for member in members):
-        note = tr("a gateway for other applications")
-    elif stated := [member for member in members if isinstance(member.exposure, Stated)]:
-        is_indirect = any(is_inferred(member.ways) for member in stated)
-        note = tr("inferred from the owner's list") if is_indirect else tr("stated by the owner")
-    elif world.has_cluster and first.zone == "unknown" and not any(member.has_address for member in members):
-        note = tr("no exposure found")
+    note = _explain_zone(world, members)
     yield Step(tr("Reachable from"), name_zone(world.site, first.zone), note)
     if from_outside := [way for way in ways if way.zone != "inside"]:
         yield Step(tr("Exposed through"), name_doors(from_outside), ", ".join(hosts[:_MAX_NAMES]))
-    if len(members) == 1:
-        yield from _list_use_steps(world, first)
-    if len(members) > 1 or not first.is_local:
+    if len(members) > 1:
         return
+    yield from _list_use_steps(world, first)
+    if not first.is_local:  # pods and volumes are only known in the cluster that was read
+        return
+    # Attackers could use a missing protection, so it's only named where the site shows such gaps.
     if world.site.shows_gaps and (guards := list_guards(world, first)) is not None:
         yield Step(tr("Protected by"), " + ".join(guards) or tr("None found"))
     yield from _list_pod_steps(first)
     if first.claims:
         yield from _list_storage_steps(world, first)
+
+
+def _explain_zone(world: World, members: Sequence[Application]) -> str:
+    """Return the note on who can reach an entry: why that is, or who says so. It may be empty."""
+    if all(is_only_entrance(member.ways) for member in members):
+        return tr("a gateway for other applications")
+    if stated := [member for member in members if isinstance(member.exposure, Stated)]:
+        is_indirect = any(is_inferred(member.ways) for member in stated)
+        return tr("inferred from the owner's list") if is_indirect else tr("stated by the owner")
+    zone = members[0].zone
+    if world.has_cluster and zone == "unknown" and not any(member.has_address for member in members):
+        return tr("no exposure found")
+    return _explain_inside(members) if zone == "inside" else ""
 
 
 def _explain_inside(members: Iterable[Application]) -> str:
