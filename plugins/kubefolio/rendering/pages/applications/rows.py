@@ -190,14 +190,11 @@ def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
 
 def _name_options(site: Site, key: str, values: Collection[str]) -> dict[str, str]:
     """Return the label of each value of a filter: our own words in their fixed order, or else sorted names."""
-    words: dict[str, Mapping[str, str]] = {
-        "state": STATES,
-        "has": TRAITS,
-        "git": GIT,
-        "zone": {zone: name_zone(site, zone) for zone in ZONES},
-    }
+    words: dict[str, Mapping[str, str]] = {"state": STATES, "has": TRAITS, "git": GIT}
+    if key == "zone":
+        words[key] = {zone: name_zone(site, zone) for zone in ZONES}
     if key in words:
         return {value: tr(word) for value, word in words[key].items() if value in values}
-    if key == "namespace":  # a private one shares its alias with an application of the same name, but not its label
+    if key == "namespace":  # left as an alias, a private one would get the label of an application of that name
         return {value: site.labels.of_namespace(value) for value in sorted(values)}
     return {value: value for value in sorted(values) if value}
