@@ -418,14 +418,14 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
     old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
 
-    # What only one side couldn't read, a gap, must not look like a change.
+    # A gap is something that couldn't be read. If only one side has it, that must not look like a change.
     may_be_local = later is None or later.is_local
     may_be_split = not old_name and before.state.gaps != after.state.gaps and may_be_local
     if may_be_split and not _has_new_host(new, before):
         return  # it looks new, but the gap may have split it from another application
     if old != new and (_may_hide(before, old, after, new) or _may_hide(after, new, before, old)):
         return  # the side with less access may lack the routes
-    # Without Traefik's arguments, a route that it drops looks like a working one.
+    # If Traefik's own settings weren't read, a route that it drops looks like a working one.
     if _may_hide_rejection(after, before, earlier) and _only_adds_named_hosts(earlier, old, new):
         return
     if _may_hide_rejection(before, after, later) and _only_adds_named_hosts(later, new, old):
@@ -536,7 +536,7 @@ def format_markdown(rows: list[Row]) -> str:
 
 
 def _write_title(rows: list[Row]) -> str:
-    """Return a title like `This adds wiki and upgrades Immich`. What's opened to the internet has it to itself."""
+    """Return a title like `This adds wiki and upgrades Immich`. If anything becomes public, it says only that."""
     names = {area: [row.name for row in rows if row.area == area] for area in AREAS}
     listed = {area: shorten(names[area], MAX_NAMED) for area in AREAS if names[area]}
     if "Opened" in listed:

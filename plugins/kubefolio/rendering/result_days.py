@@ -86,7 +86,11 @@ def _has_value(seen: DayRange) -> bool:
 def _count_days(
     verdict: Verdict, taken: Measurement, ranges: Mapping[int, DayRange], on_target: Mapping[int, bool]
 ) -> _Tally:
-    """Count the chart's days since the first value. `on_target` judges each day's worst value, without its bounds."""
+    """Count the chart's days since the first value, by whether they met the target.
+
+    `on_target` takes each day's worst value as exact. A day is only met or missed if its margin of error allows no
+    other answer. It's doubtful if a build saw a value off target, but too inexact to be sure.
+    """
     is_of_builds = not taken.list_days
     met: set[int] = set()
     missed: set[int] = set()

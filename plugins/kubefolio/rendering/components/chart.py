@@ -111,7 +111,7 @@ def draw_chart(
         return Markup()
     peak = max(shown, key=_VALUE)
     lowest = min(map(_VALUE, shown))
-    # A limit far above the values would flatten the line, so only the legend has it.
+    # A request or limit far above the values would flatten the line, so only the legend has it.
     drawn = [mark for mark in marks if mark.value <= max(top, _FARTHEST_MARK * peak.value)]
     highest = max((peak.value, *map(_VALUE, drawn)))
 

@@ -136,7 +136,7 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
         _, total_name = target.names
         total = world.measured.get(total_name, taken)
         missed = total.value - taken.value if isinstance(total.value, int) else 0
-        # An application that's scaled to zero is no miss, but it explains why the total is lower than the list's.
+        # Applications that are scaled to zero or suspended miss no target, but explain why the total looks too low.
         stopped = _count_stopped(world, total) if total_name == "applications.active" else 0
         if stopped and not missed:
             return trn("{count} more is stopped", "{count} more are stopped", stopped), f"{world.root}{APPLICATIONS}"

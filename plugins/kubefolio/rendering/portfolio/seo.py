@@ -79,7 +79,7 @@ def build_head(portfolio: Portfolio, address: str, title: str, description: str)
 
 
 def _list_preview_tags(portfolio: Portfolio, address: str, title: str, description: str) -> list[tuple[str, str]]:
-    """Return the tags of a page's link preview. Open Graph needs absolute URLs, so they're empty without `site_url`."""
+    """Return the tags of a page's link preview. Its URLs must be absolute, so those are empty without `site_url`."""
     root = portfolio.site_url
     name = portfolio.site_name
     is_home = not address

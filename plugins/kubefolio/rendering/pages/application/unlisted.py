@@ -45,7 +45,7 @@ def _list_images_without_row(lists: ShownLists, application: Application) -> Ite
 def _list_volumes_without_row(lists: ShownLists, application: Application) -> Iterator[Detail]:
     with_row = {row.name for row in lists.select("volumes", application)}
     for claim in application.claims:
-        # Where Git leaves a claim's name to a chart, it's only a guess, so the row has the application's name.
+        # If a chart or an operator names the PVC, we only guess that name, so the row has the application's name.
         row_name = application.name if claim.named_by else claim.name
         if row_name not in with_row:
             yield Detail(tr("Volume"), name_claim(claim))

@@ -40,7 +40,7 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
     window = world.find_week(STEP_OF_USE_S)
     running = list_running(application.pods) if world.site.shows_gaps else []
     for resource, use in zip((CPU, MEMORY), world.usage[application], strict=False):
-        if not use.step_s:  # there's only the current value
+        if not use.step_s:  # the query has no answer, or there's only the current value
             continue
         now = read_amount(resource, world.current_usage.get(application))
         amount = resource.format(now.value, is_partial=now.is_partial) if now else ""

@@ -68,7 +68,7 @@ class Breakdown:
         # The rows only add up to the cluster's total if every pod was read, and can be given an amount.
         can_measure = world.pod_meter is not None or not self._is_usage
         self._has_all_pods = self._has_rest and can_measure and not world.facts.pods.gap()
-        # Missing requests are a failed check, so they only stand beside the usage where the site names such gaps.
+        # A column of requests reveals who sets none, a failed check, so it's only on sites that show such gaps.
         self.shows_requests = self._is_usage and world.site.shows_gaps and not world.facts.pods.gap()
         self.notes = [] if self._has_all_pods else [tr("The rest of the total is not listed.")]
         self.by_application = self._list_applications()
