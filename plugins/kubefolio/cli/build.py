@@ -19,6 +19,7 @@ from kubefolio.cli.terminal.output import Finding, count, show, show_error, work
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.config.overrides import read_overrides
+from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.git_ignore import exclude_from_git
 from kubefolio.core.owner_file import read_duration
@@ -178,51 +179,70 @@ def _read_chart_policy() -> dict[str, list[str]]:
 
 
 def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> Finding:
-    """Build with the site's engine, scan every file, and publish."""
+    """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
     settings = load_settings(CONFIG)
     config = read_config(CONFIG)
-    name = site_dir or str(config.get("site_dir") or "site")
+    folder = Path(site_dir or str(config.get("site_dir") or "site"))
     docs = Path(str(config.get("docs_dir") or "docs"))
-    before = read_record(into / "current" if into else Path(name))
+    before = read_record(into / "current" if into else folder)
     policy = Policy(
         is_strict=is_strict,
         stays_online=not is_strict,
         accepts_loss=accepts_loss,
         readable_before=before.readable,
         ids_before=before.cluster_ids,
-        last_data=find_last_data(into) if into and not is_strict else None,
-        served=into / "current/site" if into and before.is_public else None,
-        nginx_allows=_read_chart_policy() if into else None,
-        is_first_page=into is not None and not is_strict and not (into / "current").exists(),
         site_dir=site_dir,
     )
     if into:
+        policy = _adapt_to_nginx(policy, into, serves_public_site=before.is_public)
         copy_committed_history(settings, CONFIG)
-    if not into and (not site_dir or settings.edition == "private"):  # a public site in -d may be meant for a commit
-        exclude_from_git(Path(name))
+    elif not site_dir or settings.edition == "private":  # a public site in -d may be meant for a commit
+        exclude_from_git(folder)
+
     content = Content(policy)
-    new_site = add_generation(into) if into else replace_site(Path(name), Path(), docs)
+    # Either way, the old site is only replaced if the block below ends without an error.
+    new_site = add_generation(into) if into else replace_site(folder, Path(), docs)
     with _saying_that_it_stopped(content), new_site as site:
         with working("Building the site"):
             warnings = load_engine(settings.engine).build_site(CONFIG, site, content)
         if into:
             from kubefolio.pipeline.publish.files import finish_site  # noqa: PLC0415  # for nginx only
 
-            allow_styles(site, everywhere=not content.site.look)
-            allow_sources(site, settings.content_security_policy, with_styles=not content.site.look)
+            has_other_theme = not content.site.look
+            allow_styles(site, everywhere=has_other_theme)
+            allow_sources(site, settings.content_security_policy, with_styles=has_other_theme)
             finish_site(site, into / "current/site")
         elif has_our_look(site):  # other themes may load anything
             add_policies(site, settings.content_security_policy)
-        hidden = tuple(sorted(path.name for path in site.glob(".*")))
-        write_record(msgspec.structs.replace(sum_up(content), hidden=hidden), site.parent if into else site)
+        # The next build keeps dotfiles that aren't recorded as built, such as the `.git` of a work tree.
+        dotfiles = tuple(sorted(path.name for path in site.glob(".*")))
+        record = msgspec.structs.replace(sum_up(content), hidden=dotfiles)
+        write_record(record, site.parent if into else site)
         pages = len(list_pages(site))
+
     show([Finding("warning", warning) for warning in warnings], err=True)
     if content.left_out.private:
         from kubefolio.cli.advice.old_builder import examine_builders  # noqa: PLC0415  # few sites need it
 
         show(list(examine_builders(content.left_out)), err=True)
-    built = f"Built {count(pages, 'page')} in {into or _locate(name)}"
+    return _describe_build(content, settings, pages, into or _locate(folder))
+
+
+def _adapt_to_nginx(policy: Policy, into: Path, *, serves_public_site: bool) -> Policy:
+    """Return the policy for a build into the folder that nginx serves."""
+    return replace(
+        policy,
+        last_data=find_last_data(into) if policy.stays_online else None,
+        served=into / "current/site" if serves_public_site else None,
+        nginx_allows=_read_chart_policy(),
+        is_first_page=policy.stays_online and not (into / "current").exists(),
+    )
+
+
+def _describe_build(content: Content, settings: Settings, pages: int, folder: Path) -> Finding:
+    """Return a build's last line, with what the scan can say about private data."""
+    built = f"Built {count(pages, 'page')} in {folder}"
     if settings.edition == "private":
         return Finding("warning", f"{built}, with private data. Don't publish them.")
     if caveat := qualify_scan(content.edition, content.log.reported):
