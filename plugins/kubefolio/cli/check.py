@@ -88,31 +88,44 @@ def check_command(
     if not folder:
         need_site(FROM, PROMETHEUS)
     if suggest:
-        asks = sys.stdin.isatty() and sys.stdout.isatty() and not ctx.meta.get("form")
-        ctx.exit(show(ask_about_proposals() if asks and count_proposals() else list_proposals()))
+        asks = sys.stdin.isatty() and _prints_to_terminal(ctx)
+        if asks and count_proposals():
+            ctx.exit(show(ask_about_proposals()))
+        ctx.exit(show(list_proposals()))
+
     site = OwnSite()
-    is_for_owner = sys.stdout.isatty() and not os.environ.get("CI") and not ctx.meta.get("form")
-    built = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
-    names = site.edition.names
-    shown = [cluster.facts for cluster in site.edition.clusters]
-    reviewed = check_names(names, strict=strict, shown=shown) if names and not site.edition.facts.example else ()
-    findings = [
-        *_describe_sources(site),
-        *_find_broken_pages(),
-        *check_own_claims(site, is_private=private or is_for_owner),
-        *reviewed,
-        *find_unapproved_names(site.edition),
-    ]
-    in_text = rehearse_build(site)
-    in_site = [] if skip_site else list(_scan(site, built))
-    if exit_code(in_text):  # the old site's good result says nothing about the next one
-        in_site = [each for each in in_site if each.level not in ("ok", "skipped")]
-    findings += in_site
-    findings += [each for each in in_text if not _is_listed(each, findings)]
+    is_for_owner = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
+    site_dir = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
+    findings = list(_check_inputs(site, strict=strict, shows_weak_points=private or is_for_owner))
+
+    in_next_build = rehearse_build(site)
+    in_built_site = [] if skip_site else list(_scan(site, site_dir))
+    if exit_code(in_next_build):  # the old site's good result says nothing about the next one
+        in_built_site = [finding for finding in in_built_site if finding.level not in ("ok", "skipped")]
+    findings += in_built_site
+    findings += [finding for finding in in_next_build if not _is_listed(finding, findings)]
+    # If the scan didn't know all private names, that's said once, even without a built site.
     caveat = qualify_scan(site.edition)
-    if caveat and not any(caveat in each.text for each in in_site):
+    if caveat and not any(caveat in finding.text for finding in in_built_site):
         findings.append(Finding("warning", caveat, "Pages"))
     ctx.exit(show(findings))
+
+
+def _prints_to_terminal(ctx: click.Context) -> bool:
+    """Return whether the output goes to a terminal, and not in a format of `-o`."""
+    return sys.stdout.isatty() and not ctx.meta.get("form")
+
+
+def _check_inputs(site: OwnSite, *, strict: bool, shows_weak_points: bool) -> Iterator[Finding]:
+    """Yield the findings that need no build: about sources, front matter, claims and names."""
+    names = site.edition.names
+    shown = [cluster.facts for cluster in site.edition.clusters]
+    yield from _describe_sources(site)
+    yield from _find_broken_pages()
+    yield from check_own_claims(site, is_private=shows_weak_points)
+    if names and not site.edition.facts.example:  # the demo's names are invented
+        yield from check_names(names, strict=strict, shown=shown)
+    yield from find_unapproved_names(site.edition)
 
 
 def _is_listed(finding: Finding, listed: Iterable[Finding]) -> bool:
