@@ -87,46 +87,48 @@ def add_deploy(
     is_private: bool = False,
     encrypts: bool | None = None,
 ) -> list[Finding]:
-    """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings."""
+    """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings.
+
+    `way` is the value of `--deploy`. Existing Helm values keep their mode, routing and placement.
+    """
     with override(sources=[]):  # the pod and CI only have what mkdocs.yml says
         settings = load_settings(CONFIG)
-    values = find_values()
-    routing = Routing()
-    doubts = []
-    has_public_release = Path(values).exists() and read_config(Path(values)).get("edition") != "private"
-    if way in WITH_CHART and Path(values).exists() and not (has_public_release or is_private):
-        doubts = ["runs only the private site. For both, delete the file, and run this without and then with --private"]
+    values_file = find_values()
+    has_values = Path(values_file).exists()
+    has_public_release = has_values and read_config(Path(values_file)).get("edition") != "private"
+    has_only_private_release = has_values and not has_public_release
+    uses_chart = way in WITH_CHART
     if way == "image" and any(member.sources.is_live for member in settings.clusters.values()):
         raise SettingsError("CI can't reach your clusters. Give each a 'snapshot' instead of 'sources'")
+
+    target = Target(address, cluster.facts, sources=settings.sources, image=image, is_private=is_private)
+    doubts = []  # what the owner has to check in the values file
     if way == "argocd" and find_way() == "image":
         way = "image"
         if not is_private:
             doubts = ["has mode: image. To build in the cluster instead, delete the file and run this again"]
-    elif way in WITH_CHART and not Path(values).exists():
-        if not is_private:
-            routing, doubts = _choose_routing(address, cluster, asks=asks)
-        doubts += _doubt_code_host()
+    elif uses_chart and not has_values:
+        target, doubts = _plan_first_release(way, target, cluster, asks=asks)
+    elif uses_chart and has_only_private_release and not is_private:
+        doubts = ["runs only the private site. For both, delete the file, and run this without and then with --private"]
 
-    target = Target(address, cluster.facts, routing, settings.sources, image, is_private)
-    if way in WITH_CHART and not Path(values).exists():
-        placement = choose_placement(target, way, *_locate_release(cluster.facts), cluster.connection)
-        target = replace(target, placement=placement)
-        doubts += filter(None, [placement.warning])
     if encrypts:
         save_encrypted()
     with override(sources=[]):
         snapshot = choose_snapshot(way, settings, encrypts=encrypts)
+        # --private comes with --deploy argocd, even if the owner's own pipeline builds the public site.
         has_own_pipeline = way == "own" or (is_private and read_record().has_own_pipeline)
         changes = update_site(build_files(way, target, snapshot), snapshot=snapshot, has_own_pipeline=has_own_pipeline)
-        if (is_private and has_public_release) or (way in WITH_CHART and has_second_release()):
+        wants_second_release = is_private and has_public_release
+        if wants_second_release or (uses_chart and has_second_release()):
             first = read_application()
             changes.added.extend(add_private_release(target, first.name, first.written_url))
 
-    moved = remove_plain() if encrypts else []
+    snapshot_findings = remove_plain() if encrypts else []
     exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
 
-    problems = [Finding("warning", doubt, file=values) for doubt in doubts]
-    if way in WITH_CHART:
+    problems = [Finding("warning", doubt, file=values_file) for doubt in doubts]
+    if uses_chart:
         application = read_application()
         _save_own_names(application, settings)
         problems += check_values(application, cluster.facts, settings.sources, cluster.connection)
@@ -138,7 +140,21 @@ def add_deploy(
     problems += _describe_kept(changes)
     problems += _describe_own_build(way, settings)
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
-    return [_summarize(way, changes, settings), *moved, *warnings]
+    return [_summarize(way, changes, settings), *snapshot_findings, *warnings]
+
+
+def _plan_first_release(way: str, target: Target, cluster: TargetCluster, *, asks: bool) -> tuple[Target, list[str]]:
+    """Return the target with the routing and placement for new Helm values, and what the owner has to check."""
+    doubts: list[str] = []
+    if not target.is_private:  # the private site gets no route
+        routing, doubts = _choose_routing(target.address, cluster, asks=asks)
+        target = replace(target, routing=routing)
+    doubts += _doubt_code_host()
+    name, namespace = _locate_release(cluster.facts)
+    placement = choose_placement(target, way, name, namespace, cluster.connection)
+    if placement.warning:
+        doubts.append(placement.warning)
+    return replace(target, placement=placement), doubts
 
 
 def _locate_release(facts: FactSet) -> tuple[str, str]:
