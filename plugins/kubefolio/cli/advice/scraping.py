@@ -11,7 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import OF_NODES, OF_PODS
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import seen
-from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.series import API_SERVERS
 from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
@@ -113,29 +113,40 @@ def _may_have_volume_metrics(facts: FactSet) -> bool:
 def _explain_unmeasured_nodes(
     facts: FactSet, results: Sequence[QueryResult], diagnoses: Mapping[str, Diagnosis]
 ) -> Iterator[str]:
-    """Yield the advice for series that only some of the running nodes have."""
+    """Yield the advice for metrics that Prometheus has for only some of the running nodes, or of their pods."""
     answered = {result.id: result.series for result in results if not isinstance(result.series, Missing)}
     nodes = [node.name for node in seen(facts.nodes) if node.adds_capacity]
-    unnamed = list(nodes)
-    for query, series in _OF_EACH_NODE.items():
-        measured = {dict[str, str](line.labels).get("nodename") for line in answered.get(query, ())}
-        if measured and (lacking := [node for node in unnamed if node not in measured]):
-            unnamed = [node for node in unnamed if node in measured]
-            problem = f"has no usable {series} of {plain(shorten(lacking, _MAX_NAMED))}"
-            values = name_values(facts, [series], is_scraped=True)
+    unreported = nodes  # a node is named only once, for the first metric that it lacks
+    for query, metric in _OF_EACH_NODE.items():
+        measured = {dict[str, str](series.labels).get("nodename") for series in answered.get(query, ())}
+        if not measured:  # a query that failed, or has no series at all, gets its own advice
+            continue
+        if lacking := [node for node in unreported if node not in measured]:
+            unreported = [node for node in unreported if node in measured]
+            problem = f"has no usable {metric} of {plain(shorten(lacking, _MAX_NAMED))}"
+            helm_values = name_values(facts, [metric], is_scraped=True)
             causes = diagnoses["node-exporter"].explain_nodes(lacking)
-            yield "\n".join([problem, *(causes or values)])
-    pods = set(map(identify_pod, answered.get("pod.memory", ())))
+            yield "\n".join([problem, *(causes or helm_values)])
+    yield from _explain_unmeasured_pods(facts, answered.get("pod.memory", ()), nodes, diagnoses["kubelet"])
+
+
+def _explain_unmeasured_pods(
+    facts: FactSet, pod_memory: Sequence[Series], nodes: Sequence[str], kubelet: Diagnosis
+) -> Iterator[str]:
+    """Yield the advice for nodes where no running pod has a memory series, or else for single pods without one."""
+    measured = set(map(identify_pod, pod_memory))
     running = list_running(seen(facts.pods))
-    unmeasured = {pod.node for pod in running} - {pod.node for pod in running if (pod.namespace, pod.name) in pods}
-    if pods and (lacking := [node for node in nodes if node in unmeasured]):
+    if not measured:
+        return
+    unmeasured_pods = [pod for pod in running if (pod.namespace, pod.name) not in measured]
+    scraped_nodes = {pod.node for pod in running if (pod.namespace, pod.name) in measured}
+    unscraped_nodes = {pod.node for pod in unmeasured_pods} - scraped_nodes
+    if lacking := [node for node in nodes if node in unscraped_nodes]:
         problem = f"has no container_memory_working_set_bytes of the pods on {plain(shorten(lacking, _MAX_NAMED))}"
-        causes = diagnoses["kubelet"].explain_nodes(lacking)
+        causes = kubelet.explain_nodes(lacking)
         guesses = [chart.if_nodes_lack for chart in list_charts(facts) if chart.if_nodes_lack]
         yield "\n".join([problem, *(causes or ["Is the kubelet there one of its targets?", *guesses])])
-    elif pods and (
-        names := [pod.name for pod in running if pod.node in nodes and (pod.namespace, pod.name) not in pods]
-    ):
+    elif names := [pod.name for pod in unmeasured_pods if pod.node in nodes]:
         problem = f"has no container_memory_working_set_bytes of the pods {plain(shorten(names, _MAX_NAMED))}"
         yield f"{problem}. They may have just started, or run in a sandbox such as gVisor"
 
