@@ -146,29 +146,38 @@ def _list_key_steps(site: SiteApplication, facts: FactSet) -> Iterator[str]:
 
 
 def _check_health(live: GitopsApplication, facts: FactSet, kubectl: str) -> Finding:
+    """Return the finding for the Application's sync and health status, with the likely cause of an error."""
     delivery = index_deliveries(facts)[identify(live)]
-    if live.sync == "Synced" and delivery.is_faulty:
+    is_synced = live.sync == "Synced"
+    if is_synced and delivery.is_faulty:  # "Synced" may be stale: it stays when Argo CD stops comparing
         return Finding("warning", f"Application {live.name} was synced, but {delivery.not_compared.missing}", "Argo CD")
-    if live.sync == "Synced" and live.health == "Healthy":
-        is_commit = re.fullmatch(r"[0-9a-f]{40,64}", live.revision)
-        if is_commit and not run("git", "cat-file", "-t", live.revision):
-            text = f"Application {live.name} is healthy, at a commit that this clone doesn't have"
-            return Finding("warning", text, "Argo CD", next="git pull")
-        if is_commit and run("git", "rev-list", f"{live.revision}..HEAD", "--", "."):
-            return Finding("warning", f"Application {live.name} is healthy, but at an older commit", "Argo CD")
-        return Finding("ok", f"Application {live.name} is synced and healthy", "Argo CD")
-    if live.sync == "Synced" and waits_for_address(live, facts) and _is_rolled_out(live, facts):
+    if is_synced and live.health == "Healthy":
+        return _check_revision(live)
+    # Behind a tunnel, an Ingress usually gets no address, though the site works.
+    if is_synced and waits_for_address(live, facts) and _is_rolled_out(live, facts):
         text = f"Application {live.name} runs, but stays Progressing while its Ingress has no address"
         return Finding("warning", text, "Argo CD")
+
     pods = [pod for pod in seen(facts.pods) if pod.namespace == live.destination_namespace]
     reasons = sorted({pod.reason for pod in pods if pod.reason})
     states = ", ".join((live.sync or "Unknown", live.health or "Unknown", *reasons))
     text = f"Application {live.name} is {states}"
-    if any("Image" in reason for reason in reasons):
+    if any("Image" in reason for reason in reasons):  # such as ErrImagePull or ImagePullBackOff
         text += ".\nHas CI built the image? On GitHub it's private, until you change that in its settings."
     elif live.sync == "Unknown":
         text += ".\nIf the repository is private, give Argo CD its credentials."
     return Finding("error", text, "Argo CD", next=f"{kubectl} -n {live.namespace} describe application {live.name}")
+
+
+def _check_revision(live: GitopsApplication) -> Finding:
+    """Return whether a synced and healthy Application has the last commit that changed the site's folder."""
+    is_commit = re.fullmatch(r"[0-9a-f]{40,64}", live.revision)
+    if is_commit and not run("git", "cat-file", "-t", live.revision):
+        text = f"Application {live.name} is healthy, at a commit that this clone doesn't have"
+        return Finding("warning", text, "Argo CD", next="git pull")
+    if is_commit and run("git", "rev-list", f"{live.revision}..HEAD", "--", "."):
+        return Finding("warning", f"Application {live.name} is healthy, but at an older commit", "Argo CD")
+    return Finding("ok", f"Application {live.name} is synced and healthy", "Argo CD")
 
 
 def _is_rolled_out(live: GitopsApplication, facts: FactSet) -> bool:
