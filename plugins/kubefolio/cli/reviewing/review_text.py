@@ -54,28 +54,39 @@ class Manner:
 
 
 def review_text(known: Sequence[KnownValue], manner: Manner, *, has_mentions: bool = False) -> list[Finding]:
-    """Go through the findings in the owner's text, save what's accepted, and return the result without any value."""
+    """Let the owner accept what the privacy scan finds in their own text, and save that in `public.yml`.
+
+    Return how much was accepted and what still stops the build, without quoting a private value.
+    `known` are the private values to look for. `has_mentions` says that a page has a private name.
+    """
     settings = load_settings(CONFIG)
     if settings.edition == "private":
         return []
     decisions = settings.decisions
-    own = open_own_files(CONFIG, known, decisions)
-    if settings.look and not (manner.repeats or decisions.text or has_mentions or _has_findings(own)):
-        return []  # saves the build; another look may have plugins that write anything
+    own_files = open_own_files(CONFIG, known, decisions)
+    # A trial build is slow. But a site with its own theme may have plugins that write what's in none of its files.
+    needs_build = not settings.look or manner.repeats or decisions.text or has_mentions or _has_findings(own_files)
+    if not needs_build:
+        return []
     try:
         leaks = _find_leaks(settings.engine)
     except KubefolioError as error:
         return [Finding("warning", f"Your own text wasn't reviewed, because the site can't be built:\n{error}")]
 
-    earlier = () if manner.repeats and manner.asks else decisions.text
-    new = [leak for leak in leaks if not is_accepted(leak, earlier)]
-    chosen = _choose([leak for leak in new if leak.finding.can_be_accepted], decisions.text, manner)
-    entries = _keep_written(decisions.text, leaks, own)
-    entries -= {leak.entry for leak in new}
-    entries |= {leak.entry for leak in chosen}
-    if entries != set(decisions.text) and (manner.asks or manner.accepts_in_bulk):
+    asks_again = manner.repeats and manner.asks
+    settled_entries = () if asks_again else decisions.text
+    undecided = [leak for leak in leaks if not is_accepted(leak, settled_entries)]
+    acceptable = [leak for leak in undecided if leak.finding.can_be_accepted]
+    accepted = _choose(acceptable, decisions.text, manner)
+
+    entries = _keep_written(decisions.text, leaks, own_files)  # drops those whose value is gone
+    entries -= {leak.entry for leak in undecided}  # an earlier yes ends unless the owner repeats it
+    entries |= {leak.entry for leak in accepted}
+    may_save = manner.asks or manner.accepts_in_bulk
+    if may_save and entries != set(decisions.text):
         write_decisions(msgspec.structs.replace(decisions, text=tuple(sorted(entries))), CONFIG.parent)
-    return list(_sum_up(chosen, [leak for leak in new if leak not in chosen]))
+    blocking = [leak for leak in undecided if leak not in accepted]
+    return list(_sum_up(accepted, blocking))
 
 
 def _has_findings(own: OwnFiles) -> bool:
