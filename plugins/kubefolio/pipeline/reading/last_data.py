@@ -293,7 +293,8 @@ def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_l
 
 def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
     """Replace whole readings only: the answer to a single query has no date of its own to show."""
-    # A reinstalled cluster refuses the old account, but still says which kinds it lacks. That's not about `last`.
+    # A reinstalled cluster refuses the old service account, but still says which kinds it lacks, such as Velero's.
+    # That would erase the old cluster's backups. So if nothing can be listed, every kind counts as unreadable.
     lockout = find_shortfall(live.deployments) if lists_nothing(live) else None
     replacements = {}
     for name, reading in readings(live):
