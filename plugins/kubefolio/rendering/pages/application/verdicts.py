@@ -28,7 +28,9 @@ def explain_running(world: World, application: Application) -> Iterator[Grounds]
         return
     health = application.health_verdict
     note = _describe_look(health.value) if isinstance(health, Shown) else ""
-    yield explain(tr("Health"), health, lambda _: world.conditions[application].word, note)
+    if _is_controller_waiting(application):
+        note += " " + tr("{controller} still reports it as Progressing.", controller=application.deployed_by)
+    yield explain(tr("Health"), health, lambda _: world.conditions[application].word, note.strip())
 
     version = application.version_verdict
     note = ""
@@ -42,6 +44,13 @@ def explain_running(world: World, application: Application) -> Iterator[Grounds]
         if isinstance(git, Shown):
             note = _add_unread(_describe_comparison(git.value, application.deployed_by), git.value.unread)
         yield explain(tr("Compared with Git"), git, _word_comparison, note)
+
+
+def _is_controller_waiting(application: Application) -> bool:
+    """Return whether all that runs is healthy, while Argo CD or Flux waits for more, such as a Certificate."""
+    if not application.gitops or application.is_part:  # it may wait for another part
+        return False
+    return application.health == "Healthy" and application.gitops.health == "Progressing"
 
 
 def _describe_look(health: Health) -> str:
