@@ -148,7 +148,7 @@ def test_the_pods_decide_if_argo_cd_stays_progressing(addresses, running, state)
         (application,) = applications(edition)
         assert application.health_verdict.value.state == state
     pages = "".join(str(file.content) for file in render(public(facts), SITE))
-    assert ("Argo CD still reports it as Progressing." in pages) == (state == "healthy")
+    assert ("Argo CD still reports it as Progressing" in pages) == (state == "healthy")
 
 
 def test_a_stuck_update_shows_the_version_that_runs():
