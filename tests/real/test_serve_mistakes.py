@@ -82,6 +82,16 @@ def test_a_mistake_is_named_and_the_corrected_page_is_shown(preview: Preview, mi
     until(lambda: preview.shows("rack/", f"Corrected {len(mistake)}."))
 
 
+def test_a_failed_macro_in_a_project_with_lessons_stops_nothing(preview: Preview) -> None:
+    front = "---\ntitle: Rack\nsummary: A rack.\nlessons: [{title: A, happened: It fell., changed: Screws.}]\n---\n"
+    preview.write("docs/projects/rack.md", front + "{{ shelves }}\n")
+    until(lambda: preview.has_said(r"docs/projects/rack\.md:\d+: 'shelves' is undefined"))
+    until(lambda: preview.shows("projects/rack/", "is undefined"))
+    preview.write("docs/projects/rack.md", front + "Three shelves.\n")
+    until(lambda: preview.shows("projects/rack/", "Screws."))
+    assert not preview.has_said("Traceback")
+
+
 def test_pasted_code_is_shown_as_typed(preview: Preview) -> None:
     preview.write("docs/rack.md", "# Rack\n\n`{{ .Values.image }} of {{ config.site_name }}`\n")
     until(lambda: preview.shows("rack/", "<code>{{ .Values.image }} of Ann</code>"))

@@ -12,6 +12,7 @@ from typing import TypeVar
 import msgspec
 from markupsafe import Markup
 
+from kubefolio.core.errors import PageError
 from kubefolio.core.frozen import frozen
 from kubefolio.core.page_text import blank_comments, blank_todos
 
@@ -57,16 +58,22 @@ def from_page(html: str) -> Markup:
 
 def join_texts(front: msgspec.Struct, body: str) -> str:
     """Return a page's Markdown with the texts of its front matter."""
+    return f"\n\n{_NEXT}\n\n".join((*_list_texts(front), body))
+
+
+def _list_texts(front: msgspec.Struct) -> list[str]:
     texts: list[str] = []
     for name, fields in TEXTS.items():
         for item in getattr(front, name, ()):
             texts += [getattr(item, field) for field in fields]
-    return f"\n\n{_NEXT}\n\n".join((*texts, body))
+    return texts
 
 
 def split_texts(front: T, html: str) -> tuple[T, Text]:
     """Return the front matter with its texts as HTML, and the rest of the page."""
     *parts, body = html.split(_NEXT)
+    if len(parts) < len(_list_texts(front)):  # as when a preview shows a macro's error in place of the page
+        raise PageError("its front matter isn't shown, because a failed macro or a plugin has replaced the page")
     texts = iter(parts)
     changed = {
         name: tuple(_fill(item, fields, texts) for item in getattr(front, name))
