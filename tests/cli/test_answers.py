@@ -115,6 +115,43 @@ def test_a_host_that_was_typed_stays_public_and_init_says_so(tmp_path, capsys):
     assert "Your no" not in said
 
 
+@pytest.mark.parametrize("is_git", [False, True])
+@pytest.mark.parametrize("tunnels", [[], [TUNNEL]])
+@pytest.mark.parametrize("yes", ["yes", "gitea.example.org", "*.example.org"])
+def test_the_private_gateway_of_a_public_host_stays_private(yes, tunnels, is_git, tmp_path, capsys):
+    external, internal = ENTRANCES[-2:]
+    objects = {"gitea": expose("gitea", external), "immich": expose("immich", internal)}
+    objects["gitea"][-1]["spec"]["parentRefs"] += objects["immich"][-1]["spec"]["parentRefs"]
+    objects["edge"] = [gateway(address="10.0.0.1", name="external"), gateway(address="10.0.0.2", name="internal")]
+    objects["edge"] += tunnels
+    every = [each for group in objects.values() for each in group]
+    unanswered = read_from_git(tmp_path, objects) if is_git else cluster(*every)
+    facts, _ = answer(unanswered, {external: yes, internal: "no"}, capsys)
+    zones = {(each.name, way.entrance, way.zone) for each in applications(facts) for way in each.ways if way.hosts}
+    assert zones == {
+        ("gitea", "edge/external", "internet"),
+        ("gitea", "edge/internal", "network"),
+        ("immich", "edge/internal", "network"),
+    }
+
+
+@pytest.mark.parametrize(("word", "zone"), [("yes", "internet"), ("no", "network")])
+def test_a_load_balancer_with_a_private_address_is_asked_about(word, zone, capsys):
+    facts, said = answer(cluster(deployment("plex/plex"), balancer("plex/plex", HOME)), {"these": word}, capsys)
+    assert "service/plex/plex" in said
+    assert {each.name: each.zone for each in applications(facts)}["plex"] == zone
+
+
+@pytest.mark.parametrize(("word", "is_stated"), [("yes", True), ("gitea.example.org", False)])
+def test_a_public_host_is_no_statement_about_its_proxy(word, is_stated, capsys):
+    proxy = [deployment("traefik/traefik"), balancer("traefik/traefik", HOME, ports={"websecure": 443})]
+    unanswered = cluster(*proxy, *expose("gitea", "entrypoint/websecure"))
+    facts, _ = answer(unanswered, {"entrypoint/websecure": word}, capsys)
+    assert {each.name for each in applications(facts) if each.zone == "internet"} == {"gitea", "traefik"}
+    pages = {file.path: str(file.content) for file in render(public(facts), SITE)}
+    assert ("Stated by the owner" in pages["applications/traefik/index.md"]) == is_stated
+
+
 def test_a_guessed_route_without_a_gateway_is_not_known(tmp_path):
     values = {"enabled": True, "hostnames": ["gitea.example.org"], "gatewayRef": {"name": "porch"}}
     facts = read(write(tmp_path / "infra", {"gitea.yaml": yaml.safe_dump(application("gitea", gatewayApi=values))}))

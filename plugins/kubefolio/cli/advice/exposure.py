@@ -129,9 +129,9 @@ def has_question(facts: FactSet) -> bool:
 
 def can_ask(facts: FactSet) -> bool:
     """Return whether there's anything to ask, if only whether a router forwards a port."""
-    return (
-        facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_private_routes(facts))
-    )
+    if facts.edition == "public" or facts.example:
+        return False
+    return bool(_list_unsettled(facts) or _list_private_routes(facts) or _list_private_services(facts))
 
 
 @frozen
@@ -170,9 +170,19 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
     unknown = dict.fromkeys([*_list_still_unsorted(facts, answered), *skipped])
     stated = _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
     for question, public in answers:
-        closed = _keep_no(state_exposure(facts, stated), question, public)
-        stated = replace(stated, network=tuple(dict.fromkeys([*stated.network, *closed])))
+        if not public and _shares_public_host(state_exposure(facts, stated), question):
+            stated = _add_private(stated, question.entries)
+        stated = _add_private(stated, _keep_no(state_exposure(facts, stated), question, public))
     return stated
+
+
+def _shares_public_host(answered: FactSet, question: _Question) -> bool:
+    """Return whether a gateway only counts as public by an answer, and has a host of another one, as with split DNS."""
+    public = [way for way in _list_ways(answered) if way.zone == "internet"]
+    own = [way for way in public if name_entry(way) in question.entries]
+    elsewhere = {host for way in public if name_entry(way) not in question.entries for host in way.hosts}
+    has_tunnel = not all(way.is_stated for way in own)
+    return not has_tunnel and any(elsewhere.intersection(way.hosts) for way in own)
 
 
 def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
@@ -265,7 +275,7 @@ def _list_questions(facts: FactSet) -> Iterator[_Question]:
 
 def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
     """Return the paths to ask about, with the names of their applications, by their gateway's entry."""
-    in_question = {*_list_unknown_ways(facts), *_list_private_routes(facts)}
+    in_question = {*_list_unknown_ways(facts), *_list_private_routes(facts), *_list_private_services(facts)}
     before_routes = {step for way in in_question if way.through in GATEWAY_KINDS for step in way.hops}
     by_gateway = defaultdict[str, dict[Way, set[str]]](dict)
     for application in _list_applications(facts):
@@ -324,12 +334,16 @@ def _read_answer(facts: FactSet, before: StatedExposure, answer: str, question: 
     stated = _add_public(before, entries)
     for entry in survey_of(state_exposure(facts, stated)).statements.unmatched:
         if entry in entries:
-            raise ValueError(f"No route or entrance matches {entry}")
+            raise ValueError(f"No route or entrance matches {entry}. Correct it, or answer again without it")
     return entries
 
 
 def _add_public(before: StatedExposure, entries: Iterable[str]) -> StatedExposure:
     return StatedExposure(tuple(dict.fromkeys([*(before.internet or ()), *entries])), before.network)
+
+
+def _add_private(before: StatedExposure, entries: Iterable[str]) -> StatedExposure:
+    return replace(before, network=tuple(dict.fromkeys([*before.network, *entries])))
 
 
 def _choose(word: str, question: _Question) -> Sequence[str]:
@@ -363,8 +377,7 @@ def _close_the_rest(facts: FactSet, stated: StatedExposure, asked: Collection[st
             closed.update(entry for entry in name_exactly(way) if entry in asked)
     closed.difference_update(stated.unknown)
     exact = sorted(entry for entry in closed if is_entry(entry) and "*" not in entry)
-    network = [*stated.network, *(entry for entry in exact if entry.lower() not in open_names)]
-    return replace(stated, network=tuple(dict.fromkeys(network)))
+    return _add_private(stated, (entry for entry in exact if entry.lower() not in open_names))
 
 
 def remember_answer(sources: str, stated: StatedExposure) -> None:
@@ -407,6 +420,15 @@ def _list_private_routes(facts: FactSet) -> list[Way]:
         return []
     ways = [way for way in _list_ways(facts) if way.entrance not in list_tailnet_entrances(facts)]
     return [way for way in ways if way.zone == "network" and way.hosts and way.through not in ("service", "tailnet")]
+
+
+def _list_private_services(facts: FactSet) -> list[Way]:
+    """Return the Services to which a router may forward, as for Plex or WireGuard; none once the owner has answered."""
+    if facts.exposure:
+        return []
+    return [
+        way for way in _list_ways(facts) if (way.zone, way.through) == ("network", "service") and not way.is_entrance
+    ]
 
 
 def _list_unsettled(facts: FactSet) -> dict[Application, NotKnown]:

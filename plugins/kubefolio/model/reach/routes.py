@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -23,7 +24,7 @@ from kubefolio.model.reach.ports import (
     restrict,
     widest,
 )
-from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
+from kubefolio.model.reach.sharing import Port, SharedPorts, list_ports, name_entrance
 from kubefolio.model.reach.statements import EVERYTHING, Statement, Statements, list_names
 from kubefolio.model.reach.wiring import Wiring, place_of
 
@@ -156,9 +157,11 @@ class RouteJudge:
     def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
         """Return a route's network path as the `exposure` option changes it.
 
-        An entry for the exact host always decides. With a broader one, like `gateway/public`, IP allow lists apply.
+        An entry for the exact host decides. With a broader one, like `gateway/public`, IP allow lists apply.
         """
         statement = self._statements.find(names, host, self._shared.list_names(attachment))
+        if statement and statement.opens and self._is_private_side(attachment, host):
+            statement = self._find_closing(attachment)
         if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
         if statement and statement.opens:
@@ -177,6 +180,35 @@ class RouteJudge:
         if statement and not _is_about(statement, attachment):
             own = replace(own, is_inferred=True)
         return widest([by_others, own] if own.reason == NO_ADDRESS else [own, by_others])
+
+    def _is_private_side(self, attachment: Attachment, host: str) -> bool:
+        """Return whether the owner calls a rule's gateway private, and the internet can reach its host at another one.
+
+        With split DNS, a public host has a route at both gateways, and only one of them has the forwarded port.
+        """
+        if not self._find_closing(attachment):
+            return False
+        own = list_ports(attachment) | self._shared.list_possible_ports(attachment)
+        others = self._unclosed_ports.get(host, set())
+        return bool(others) and own.isdisjoint(others)
+
+    def _find_closing(self, attachment: Attachment) -> Statement | None:
+        """Return the entry of `exposure.network` that names a rule's gateway, unless a more specific one opens it."""
+        statement = self._statements.find(name_entrance(attachment.entrance), "", self._shared.list_names(attachment))
+        if statement is None or statement.opens or statement.entry == EVERYTHING:
+            return None
+        return statement
+
+    @cached_property
+    def _unclosed_ports(self) -> dict[str, set[Port]]:
+        """Return the ports that serve each host, except on a tailnet and at the gateways in `exposure.network`."""
+        ports = defaultdict[str, set[Port]](set)
+        for attachment in self._wiring.attachments:
+            is_closed = attachment.entrance.zone == "network" or self._find_closing(attachment)
+            if attachment.rule.backends and not is_closed:  # a redirect to HTTPS leads to another port
+                for host in attachment.rule.hosts:
+                    ports[host] |= list_ports(attachment)
+        return ports
 
     def _guard_stated(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
         if way.zone in _MAY_BE_OPEN and (self._wiring.tunnels.hidden or self._wiring.has_tunnel(entrance)):

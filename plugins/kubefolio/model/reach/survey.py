@@ -190,7 +190,9 @@ class Survey:
             self._judge_entrance(dataclasses.replace(entrance, services=(service,)), direct) for entrance in entrances
         ]
         known = [way for way in ways if way.zone != "unknown"]  # a statement under one of its names is enough
-        way = widest([*(known or ways), *self._passing_through.get(hop("Service", service), ())])
+        # What the owner states about a host isn't a statement about the proxy in front of it.
+        passing = self._passing_through.get(hop("Service", service), ())
+        way = widest([*(known or ways), *(replace(way, is_inferred=way.is_stated) for way in passing)])
         if way.zone == "inside":
             return []
         return [
