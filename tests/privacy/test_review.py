@@ -272,3 +272,11 @@ def test_the_owners_comments_stay_with_their_entries(tmp_path):
     assert "zebra" not in text.lower(), "the name is private now"
     write_decisions(decisions, tmp_path)
     assert file.read_text() == text
+
+
+@pytest.mark.parametrize(("entry", "name"), [("Mon*", "monitoring"), ("Two", "two"), ("NAS.zorg.dev", "nas.zorg.dev")])
+def test_a_refusal_ends_an_entry_with_capital_letters(entry, name):
+    route = ingress(hosts={"nas.zorg.dev": "shop"})
+    facts = cluster(thing("v1", "Namespace", "/monitoring"), thing("v1", "Node", "/two"), route)
+    decisions = review({name: "alias"}, facts, software="alias", names=Choice((entry,)))
+    assert entry not in decisions.names.publish

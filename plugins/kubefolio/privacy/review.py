@@ -171,7 +171,9 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     publisher = Publisher(Decisions(domains=Choice(tuple(open_domains)), names=Choice(tuple(single_hosts))))
 
     reviewed = reviewed_names | reviewed_hosts
-    unreviewed_patterns = [pattern for pattern in earlier.names.publish if pattern not in reviewed]
+    refused_hosts = {host for group in domain_groups for host, answer in group.answers.items() if answer == "alias"}
+    patterns = (pattern for pattern in earlier.names.publish if plain(pattern) not in refused_hosts)
+    unreviewed_patterns = [pattern for pattern in patterns if pattern not in reviewed]
     published = [*_list_published(unreviewed_patterns, exceptions, refused), *single_hosts]
 
     def list_aliases(answer: str, earlier_entries: Collection[str]) -> tuple[str, ...]:
@@ -205,7 +207,7 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
 
 def _list_published(patterns: Iterable[str], answers: dict[str, str], refused: Collection[str]) -> list[str]:
     """Return the patterns that match no refused name, and the approved names that those don't cover."""
-    kept = [pattern for pattern in patterns if not any(fnmatchcase(name, pattern) for name in refused)]
+    kept = [pattern for pattern in patterns if not any(fnmatchcase(name, pattern.lower()) for name in refused)]
     approved = [name for name, answer in answers.items() if answer == "publish"]
     uncovered = [name for name in approved if not any(fnmatchcase(name.lower(), pattern.lower()) for pattern in kept)]
     return kept + uncovered
