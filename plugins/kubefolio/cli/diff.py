@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
@@ -329,7 +330,8 @@ def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None)
         except LockedSnapshotError as error:
             advice = f"Set {KEY}. Across a change of key, compare two dates instead"
             raise LockedSnapshotError(f"{commit}:{name}: needs the alias key of that commit. {advice}") from error
-    raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: git log -- {file.name}")
+    command = f"git log -- {shlex.quote(file.name)}"
+    raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: {command}")
 
 
 def _read_live(settings: Settings, warn: Warn) -> FactSet:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -131,7 +132,8 @@ def record_state(
         path, cluster.facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public
     )
     if had_conflict:
-        warn(Remark(f"{path.name}: had a merge conflict, and now has the days of both sides. Run: git add {path.name}"))
+        command = f"git add {shlex.quote(path.name)}"
+        warn(Remark(f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"))
     if committed := describe_committed(path, is_public):
         warn(committed)
 
