@@ -136,3 +136,20 @@ BROKEN = st.one_of(
 def test_the_reader_never_fails_on_any_bytes(data: bytes) -> None:
     parsed = parse_file(data)
     assert all(flaw.line >= 0 and flaw.message for flaw in parsed.flaws)
+
+
+def test_only_the_metadata_of_a_sealed_secrets_template_is_kept() -> None:
+    text = b"""
+apiVersion: bitnami.com/v1alpha1
+kind: SealedSecret
+metadata: {name: db}
+spec:
+  template:
+    data: {url: "postgres://app:hunter2@db"}
+    metadata:
+      labels: {team: blue}
+      annotations: {kubectl.kubernetes.io/last-applied-configuration: hunter2}
+"""
+    (document,) = parse_file(text).documents
+    assert "hunter2" not in repr(document)
+    assert document.body["spec"]["template"]["metadata"]["labels"] == {"team": "blue"}

@@ -126,8 +126,10 @@ def _without_contents(body: dict[str, Plain]) -> dict[str, Plain]:
         sections = (body.get("data"), body.get("stringData"))
         kept["keys"] = {key: "" for section in sections if isinstance(section, dict) for key in section}
     spec = body.get("spec")
-    if body["kind"] == "SealedSecret" and isinstance(spec, dict) and "template" in spec:
-        kept["spec"] = {"template": spec["template"]}  # it has the metadata of the unsealed Secret
+    if body["kind"] == "SealedSecret" and isinstance(spec, dict) and isinstance(spec.get("template"), dict):
+        # The template has the metadata of the unsealed Secret, but may also have data that isn't encrypted.
+        metadata = mask(spec["template"].get("metadata", {}), {})
+        kept["spec"] = {"template": {"metadata": metadata}}
     return kept
 
 
