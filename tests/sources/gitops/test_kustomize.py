@@ -6,6 +6,7 @@ import pytest
 
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from kubefolio.sources.gitops.render.patches import PatchError, apply_json
 from tests.sources.gitops.conftest import World, write
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, of_chart
 
@@ -155,3 +156,32 @@ def test_remote_bases_are_reported_without_their_host(entry: str, world: World) 
     (problem,) = facts.problems
     assert problem.message == "a remote base belongs to another repository: me/bases//web"
     assert [text for one in facts.declared for text in one.unknown] == ["a remote base isn't read: me/bases//web"]
+
+
+@pytest.mark.parametrize(
+    ("operation", "index", "items"),
+    [
+        ("add", "-", "abx"),
+        ("add", "-1", "abx"),
+        ("add", "-3", "xab"),
+        ("replace", "-1", "ax"),
+        ("replace", "+1", "ax"),
+        ("remove", "-2", "b"),
+    ],
+)
+def test_a_json_patch_reads_a_list_index_like_kustomize(operation: str, index: str, items: str) -> None:
+    patch = [{"op": operation, "path": f"/args/{index}", "value": "x"}]
+    assert apply_json({"args": ["a", "b"]}, patch) == {"args": list(items)}
+
+
+def test_a_json_patch_moves_from_a_negative_list_index() -> None:
+    patch = [{"op": "move", "from": "/args/-1", "path": "/last"}]
+    assert apply_json({"args": ["a", "b"]}, patch) == {"args": ["a"], "last": "b"}
+
+
+@pytest.mark.parametrize("operation", ["remove", "copy"])
+@pytest.mark.parametrize("index", ["2", "-3", "-", "*", "²", pytest.param("9" * 5000, id="huge")])
+def test_a_json_patch_fails_on_an_invalid_list_index(operation: str, index: str) -> None:
+    path = "/last" if operation == "copy" else f"/args/{index}"
+    with pytest.raises(PatchError):
+        apply_json({"args": ["a", "b"]}, [{"op": operation, "from": f"/args/{index}", "path": path}])
