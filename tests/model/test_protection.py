@@ -118,6 +118,16 @@ def test_a_policy_that_may_allow_all_makes_isolation_undecidable() -> None:
     assert isolation(cilium_clusterwide_policies=policies, network_policies=found(policy())) == UNDECIDED
 
 
+def test_a_deny_rule_that_may_apply_makes_an_open_workload_undecidable() -> None:
+    rule = cilium("", io__cilium__k8s__namespace__labels__team="blue").rules[0]
+    denying = msgspec.structs.replace(rule, types=(), blocks=(U("Ingress"),))
+    policies = found(CiliumPolicy(U(""), U("maybe"), (denying,)))
+    allow_all = found(policy(allows_all_ingress=True))
+    assert isolation(cilium_clusterwide_policies=policies, network_policies=allow_all) == UNDECIDED
+    assert isolation(cilium_clusterwide_policies=policies) == UNDECIDED
+    assert is_closed(cilium_clusterwide_policies=policies, network_policies=found(policy()))
+
+
 def test_policies_do_not_apply_to_host_network_pods() -> None:
     one = msgspec.structs.replace(WEB, host_network=True)
     assert isolation(one, network_policies=found(policy())) == Isolation(beyond=True)

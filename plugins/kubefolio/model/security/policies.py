@@ -153,7 +153,9 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
         opened_by=tuple(policy for policy in selecting if policy.allows(direction)),
         enforced=platform(facts).enforces_policies,
     )
-    # Policies add up, so one that allows all traffic decides. Only a Calico or admin policy can still deny it.
+    # Policies add up, so one that allows all traffic decides, unless a Cilium, Calico or admin policy may deny it.
+    if maybe_selecting and not isolation.is_closed:
+        _check_deny_rules(maybe_selecting, direction)
     if isolation.opened_by:
         _check_ordered(facts, workload.namespace, direction, is_closed=False)
         return isolation
@@ -161,6 +163,7 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
     # In Istio's ambient mesh, allowing the tunnel's port 15008 opens every port of the pod.
     if direction == "Ingress" and isolation.closed_by and _accepts_tunnels(facts, workload):
         if for_mesh := tuple(policy for policy in selecting if policy.opens_mesh):
+            _check_deny_rules(maybe_selecting, direction)
             _check_ordered(facts, workload.namespace, direction, is_closed=False)
             return replace(isolation, opened_by=for_mesh, is_open_to_mesh=True)
         could_open = could_open or any(policy.opens_mesh for policy in maybe_selecting)
@@ -184,6 +187,12 @@ def _match_selectors(policies: Iterable[Policy], labels: Labels) -> tuple[list[P
         elif is_selected:
             selecting.append(policy)
     return selecting, maybe_selecting
+
+
+def _check_deny_rules(maybe_selecting: Iterable[Policy], direction: Direction) -> None:
+    """Raise NotReadError if a Cilium deny rule may block a workload that's otherwise open."""
+    if any(direction in policy.blocks for policy in maybe_selecting):
+        raise NotReadError(UNDECIDED)
 
 
 def _check_other_policies(facts: FactSet, namespace: str, direction: Direction, *, is_closed: bool) -> None:
