@@ -101,3 +101,16 @@ DOUBTFUL = measure(0.5, bounds=Bounds(0.5, 1))
 )
 def test_a_row_only_counts_the_days_that_were_off_target(days, today, misses):
     assert read([[day] for day in days], today).misses == misses
+
+
+def test_today_is_not_both_missed_and_unknown():
+    claim = Claim("up", "Up", Place("a.md", 1), "up", "!= 50 %")
+    past = []
+    for hours, value in ((24, 1.0), (2, 0.4), (1, 0.6)):
+        at = NOON - timedelta(hours=hours)
+        ranges = record_ranges({"up": measure(value)}, {"up": value}, at, None)
+        past.append(State(at, measures={"up": value}, ranges=ranges))
+    (verdict,) = check_claims(Ledger((claim,)), {"up": measure(0.5)})
+    days = read_days(verdict, past)
+    assert days.misses == "missed on 1 of the 2 days with a record"
+    assert days.summary == "reached on 1 of 2 days checked"

@@ -106,12 +106,13 @@ def _count_days(
     # This build is one of today's, so today can't be better than its verdict.
     if is_of_builds and verdict.outcome != "holds":
         met.discard(_TODAY)
+    if is_of_builds and verdict.outcome == "fails":
+        missed.add(_TODAY)
+        doubtful.discard(_TODAY)
     first_with_value = min(day for day, seen in ranges.items() if _has_value(seen))
     days = sum(day >= max(0, first_with_value) for day in ranges)
     unknown = days - len(met) - len(missed) - len(doubtful)
-    if is_of_builds and verdict.outcome == "fails":
-        missed.add(_TODAY)
-    return _Tally(days, len(met), len(missed), len(doubtful - missed), unknown)
+    return _Tally(days, len(met), len(missed), len(doubtful), unknown)
 
 
 def _describe_tally(verdict: Verdict, taken: Measurement, tally: _Tally, worst: str) -> tuple[str, str]:
