@@ -370,3 +370,11 @@ def test_a_home_page_stays_after_a_no_and_if_macros_would_break_it(page, answers
     write(SITES["block"] | {"docs/index.md": page})
     run("init", "--from", "../my home.json", answers=["2", "a.example.org", *answers])
     assert Path("docs/index.md").read_text("utf-8") == page
+
+
+@pytest.mark.slow
+def test_choosing_pages_at_the_prompt_leaves_no_address_to_answer():
+    write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\npages\n".encode())
+    said = run("init", ".", "--name", "Ann", answers=["pages", "2", "", ""])
+    assert Path(".github").exists()
+    assert "Not answered" not in said
