@@ -85,7 +85,7 @@ class PrivateFiles:
         pages = {path for path, mark in marks.items() if mark is False and path.endswith(PAGE_SUFFIXES)}
         if not pages:
             return pages
-        return pages | {path for path in marks if pages.intersection(self._list_originals(path))}
+        return pages | {path for path in marks if pages.intersection(self.list_originals(path))}
 
     def _describe_unclear_marks(self, marks: Mapping[str, bool | str | None]) -> Iterator[str]:
         """Yield why marks are unclear. Drafts, backups such as `a.md~` and dotfiles stay out without a message."""
@@ -176,11 +176,11 @@ class PrivateFiles:
         real_files = {os.path.realpath(self.docs / path) for path in self.paths}
         for path in self.all - self.paths:
             page = PAGE_OR_COPY.fullmatch(path.removesuffix(".bak"))
-            originals = self._list_originals(page[1]) if page else ()
+            originals = self.list_originals(page[1]) if page else ()
             if self.paths.intersection(originals) or os.path.realpath(self.docs / path) in real_files:
                 yield path
 
-    def _list_originals(self, path: str) -> Iterator[str]:
+    def list_originals(self, path: str) -> Iterator[str]:
         """Yield the paths that a page's original can have. With the i18n plugin, `a.en.md` and `en/a.md` too."""
         original = name_original(path)
         yield from (path, original)

@@ -12,7 +12,7 @@ from kubefolio.config.mkdocs_yml import list_config_files, list_inherited, parse
 from kubefolio.core.errors import SettingsError, SourceError
 from kubefolio.core.text import TextError
 from kubefolio.pipeline.own_pages.file_uses import FileUses, find_values
-from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden, name_original
+from kubefolio.pipeline.own_pages.page_files import PAGE_OR_COPY, PAGE_SUFFIXES, is_hidden
 from kubefolio.pipeline.own_pages.private import PrivateFiles, list_beside
 from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns
@@ -64,7 +64,8 @@ class CommitReader:
             else:  # it has no blob if it's deleted, a symbolic link or a submodule
                 changed[entry["path"]] = entry["blob"] if entry["mode"].startswith("100") else ""
         self._ever = {path.removeprefix(self._prefix) for each in self._changes.values() for path in each}
-        self._originals = {path: name_original(path) for path in self._ever if name_original(path) != path}
+        pages = sorted(filter(PAGE_OR_COPY.fullmatch, self._ever))
+        self._originals = [(page, other) for page in pages for other in files.list_originals(page) if other != page]
         assets = (path for path in self._ever if not path.endswith(PAGE_SUFFIXES))
         self._uses = FileUses(config_file.parent, files.docs, files.config, assets)
         self._find_mark = cache(self._read_mark)
@@ -104,8 +105,8 @@ class CommitReader:
     def _resolve_marks(self, blobs: dict[str, str], tree: dict[str, str]) -> dict[str, bool]:
         """Return whether each file is private, if anything says so or denies it.
 
-        `private_docs` wins over a file's own mark, that over the nearest `.meta.yml`, and that over the mark of a
-        translation's original.
+        `private_docs` wins over a file's own mark, and that over the nearest `.meta.yml`. As in a build, the
+        translation of a private page is private whatever its own mark says.
         """
         own_marks = {path: mark for path, blob in blobs.items() if (mark := self._find_mark(path, blob)) is not None}
         patterns = "\n".join(self._find_option(file, tree[file]) for file in self._configs if file in tree)
@@ -116,9 +117,9 @@ class CommitReader:
             marks |= {path: own_marks[meta_file] for path in blobs if path.startswith(folder)}
         marks |= own_marks
         marks |= dict.fromkeys(self._match(patterns) & blobs.keys(), True)
-        for translation, original in self._originals.items():
+        for translation, original in self._originals:
             if translation in blobs and original in marks:
-                marks.setdefault(translation, marks[original])
+                marks[translation] = marks[original] or marks.get(translation, False)
         return marks
 
     def _read(self, blob: str) -> str:
