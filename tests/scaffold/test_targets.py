@@ -8,6 +8,7 @@ import re
 import pytest
 import yaml
 from bs4 import BeautifulSoup
+from msgspec.structs import replace
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
@@ -138,3 +139,14 @@ def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(
     text = BeautifulSoup(site.read("site/reliability/index.html"), "html.parser").text
     assert re.findall(r", target ([\d.]+%)", text) == targets
     assert "minutes down" in text or "Missed by" in text
+
+
+def test_the_proposals_need_no_metric_but_the_uptime():
+    """That's all that `init` asks for."""
+    facts = read_example()
+    asked = {query.id for objective in CATALOGUE.objectives for query in objective.queries}
+    results = tuple(result for result in facts.queries.known if result.id in asked)
+    with_uptime = replace(facts, queries=replace(facts.queries, value=results))
+    assert "probes.availability.30d" in read_targets(uncomment(propose_targets(CONFIG, with_uptime)))
+    assert propose_targets(CONFIG, with_uptime) == propose_targets(CONFIG, facts)
+    assert propose_results("## Results\n\n", with_uptime) == propose_results("## Results\n\n", facts)

@@ -18,6 +18,7 @@ from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, forget_results
 from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.metrics import Query
 from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
 from kubefolio.facts.problems import SourceProblem, sum_up_charts
 from kubefolio.measures import Catalogue
@@ -93,7 +94,7 @@ def read_sources(
         cluster,
         sources.prometheus,
         sources.kubernetes,
-        catalogue,
+        catalogue.queries,
         now,
         progress=progress,
         memory=memory,
@@ -105,7 +106,7 @@ def add_metrics(
     cluster: FactSet,
     source: prometheus.PrometheusSettings,
     api: KubernetesSettings | None,
-    catalogue: Catalogue,
+    queries: tuple[Query, ...],
     now: datetime,
     *,
     progress: Progress = ignore,
@@ -116,7 +117,7 @@ def add_metrics(
     stated = state_exposure(cluster, exposure)
     answers = prometheus.read(
         source,
-        catalogue.queries,
+        queries,
         now,
         progress,
         kubernetes=api,
