@@ -280,6 +280,7 @@ class Roots:
         candidates = self._list_candidates(manifests, [obj for obj in of_operator if obj.file not in applied_folders])
 
         # A root is a candidate that no other deploys, and that isn't retired, as by being commented out.
+        # A place is a file and a line. It has several objects if a chart renders it for several environments.
         by_place: dict[Place, list[Obj]] = {}
         for obj in candidates.objects:
             by_place.setdefault(obj.place, []).append(obj)
@@ -289,6 +290,7 @@ class Roots:
         readers = self.readers(tops)
         root_places = [obj.place for obj in tops if obj in candidates.synced or not self.is_left_out(obj, readers)]
 
+        # A repository may have one cluster from `flux bootstrap`, and another one that Flux Operator runs.
         of_other_clusters = self._find_unapplied_syncs(tops, root_places)
         in_charts = {start.obj.place for start in candidates.from_charts}
         by_hand = (self.as_applied(place, by_place[place]) for place in root_places if place not in in_charts)
