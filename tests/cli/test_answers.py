@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from kubefolio.cli.advice.exposure import ask_exposure
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service, thing
@@ -133,6 +134,50 @@ def test_the_private_gateway_of_a_public_host_stays_private(yes, tunnels, is_git
         ("gitea", "edge/internal", "network"),
         ("immich", "edge/internal", "network"),
     }
+
+
+def build_split_dns(external_address="10.0.0.1"):
+    """Return a cluster in which Gitea has a route at two gateways, and Plex a load balancer."""
+    gitea = expose("gitea", "gateway/edge/external")
+    gitea[-1]["spec"]["parentRefs"].append({"namespace": "edge", "name": "internal"})
+    gateways = [gateway(address=external_address, name="external"), gateway(address="10.0.0.2", name="internal")]
+    return cluster(*gitea, *gateways, deployment("plex/plex"), balancer("plex/plex", HOME))
+
+
+def list_zones(facts):
+    return {way.entrance: way.zone for each in applications(facts) for way in each.ways if way.through}
+
+
+@pytest.mark.parametrize("first", ["gateway/edge/external", "gateway/edge/internal", "these"])
+def test_what_was_skipped_is_asked_again_and_no_answer_is_lost(first, capsys):
+    answers = {"gateway/edge/external": "gitea.example.org", "gateway/edge/internal": "no", "these": "yes"}
+    facts, _ = answer(build_split_dns(), {first: answers.pop(first)}, capsys)
+    facts, said = answer(state_exposure(build_split_dns(), facts.exposure), answers, capsys)
+    assert f"{first}?" not in said
+    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network", "plex/plex": "internet"}
+    assert not facts.exposure.unknown
+
+
+def test_a_pattern_does_not_open_a_host_of_two_private_gateways(capsys):
+    immich = expose("immich", "gateway/edge/internal")
+    immich[-1]["spec"]["parentRefs"].append({"namespace": "edge", "name": "vpn"})
+    gateways = [
+        gateway(address=f"10.0.0.{at}", name=name) for at, name in enumerate(("external", "internal", "vpn"), 1)
+    ]
+    answers = {"gateway/edge/external": "*.example.org", "gateway/edge/internal": "no", "gateway/edge/vpn": "no"}
+    facts, said = answer(cluster(*expose("gitea", "gateway/edge/external"), *immich, *gateways), answers, capsys)
+    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network", "edge/vpn": "network"}
+    assert "Your no is kept for immich.example.org" in said
+
+
+def test_a_public_host_opens_a_gateway_with_a_public_address():
+    stated = StatedExposure(("gitea.example.org",), ("gateway/edge/external",))
+    assert list_zones(state_exposure(build_split_dns("8.8.8.8"), stated))["edge/external"] == "internet"
+
+
+def test_a_private_service_does_not_settle_a_skipped_gateway():
+    stated = StatedExposure((), ("service/gitea/gitea",), ("gateway/edge/external",))
+    assert list_zones(state_exposure(build_split_dns(), stated))["edge/external"] == "unknown"
 
 
 @pytest.mark.parametrize(("word", "zone"), [("yes", "internet"), ("no", "network")])

@@ -142,7 +142,7 @@ def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(
 
 
 def test_the_proposals_need_no_metric_but_the_uptime():
-    """That's all that `init` asks for."""
+    """`init` doesn't ask for usage."""
     facts = read_example()
     asked = {query.id for objective in CATALOGUE.objectives for query in objective.queries}
     results = tuple(result for result in facts.queries.known if result.id in asked)

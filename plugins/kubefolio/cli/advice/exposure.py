@@ -163,33 +163,40 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
             stated = _add_public(stated, public)
             answers.append((question, public))
             answered += question.entries
-        elif _list_unsettled(facts) and {way.zone for way in question.ways} != {"network"}:
+        else:
             skipped += question.entries
     if not answered:
         return None
     unknown = dict.fromkeys([*_list_still_unsorted(facts, answered), *skipped])
     stated = _close_the_rest(facts, replace(stated, unknown=tuple(unknown)), answered)
     for question, public in answers:
-        if not public and _shares_public_host(state_exposure(facts, stated), question):
+        if not public and _has_split_dns(facts, question):
             stated = _add_private(stated, question.entries)
+    for question, public in answers:
         stated = _add_private(stated, _keep_no(state_exposure(facts, stated), question, public))
     return stated
 
 
-def _shares_public_host(answered: FactSet, question: _Question) -> bool:
-    """Return whether a gateway only counts as public by an answer, and has a host of another one, as with split DNS."""
-    public = [way for way in _list_ways(answered) if way.zone == "internet"]
-    own = [way for way in public if name_entry(way) in question.entries]
-    elsewhere = {host for way in public if name_entry(way) not in question.entries for host in way.hosts}
-    has_tunnel = not all(way.is_stated for way in own)
-    return not has_tunnel and any(elsewhere.intersection(way.hosts) for way in own)
+def _has_split_dns(facts: FactSet, question: _Question) -> bool:
+    """Return whether a gateway shares a host with another one, and no object shows that the internet reaches it.
+
+    Its private address then isn't enough: naming that host as public, now or later, would open both gateways.
+    """
+    others = [way for way in _list_ways(facts) if name_entry(way) not in question.entries]
+    hosts = {host for way in others if way.through in GATEWAY_KINDS for host in way.hosts}
+    if not any(hosts.intersection(way.hosts) for way in question.ways):
+        return False
+    without_answers = state_exposure(facts, StatedExposure())
+    return survey_of(without_answers).open_names.isdisjoint(map(str.lower, question.entries))
 
 
 def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
     """Return the entries that keep private what an answer left out. If another answer opens some of it, say so."""
     if conflicting := _find_conflicts(answered, question, public):
         is_listed = survey_of(answered).statements.opens
-        closed = [host for host in conflicting if _is_closable(host) and not is_listed(host.lower())]
+        wanted = _list_public_elsewhere(answered, question)  # a host's entry would close it at every gateway
+        unwanted = [host for host in conflicting if host not in wanted and not is_listed(host.lower())]
+        closed = list(filter(_is_closable, unwanted))
         _say(_describe_conflict(question, conflicting, closed))
         return closed
     unknown = [way for way in question.ways if way.zone == "unknown"]  # a private address needs no statement
@@ -211,13 +218,24 @@ def _find_conflicts(answered: FactSet, question: _Question, public: Collection[s
     left_out = {host for host in asked if not any(matches_host(entry, host) for entry in public)}
     opened: set[str] = set()
     for way in _list_ways(answered):
-        if way.zone != "internet":
-            continue
-        if {name_entry(way), *name_exactly(way)}.intersection(question.entries):
-            opened.update(name_exactly(way) if way.is_stated else ())
-        elif not way.is_inferred:  # with split DNS, a public host has a private gateway too
-            left_out.difference_update(way.hosts)
+        if way.zone == "internet" and way.is_stated and _is_asked_about(way, question):
+            opened.update(name_exactly(way))
     return sorted(left_out & opened)
+
+
+def _list_public_elsewhere(answered: FactSet, question: _Question) -> set[str]:
+    """Return the public hosts of the gateways that a question isn't about, and that the owner didn't call private."""
+    private = answered.exposure.network if answered.exposure else ()
+    hosts: set[str] = set()
+    for way in _list_ways(answered):
+        is_public = way.zone == "internet" and not way.is_inferred and name_entry(way) not in private
+        if is_public and not _is_asked_about(way, question):
+            hosts.update(way.hosts)
+    return hosts
+
+
+def _is_asked_about(way: Way, question: _Question) -> bool:
+    return not {name_entry(way), *name_exactly(way)}.isdisjoint(question.entries)
 
 
 def _is_closable(entry: str) -> bool:
@@ -407,7 +425,9 @@ def _list_applications(facts: FactSet) -> tuple[Application, ...]:
 
 def _list_forwardable(facts: FactSet) -> list[Way]:
     """Return the private routes of a cluster where neither an object nor the owner speaks of the internet."""
-    return [] if any(way.zone == "internet" for way in _list_ways(facts)) else _list_private_routes(facts)
+    if facts.exposure or any(way.zone == "internet" for way in _list_ways(facts)):
+        return []
+    return _list_private_routes(facts)
 
 
 def _list_ways(facts: FactSet) -> list[Way]:
@@ -415,20 +435,24 @@ def _list_ways(facts: FactSet) -> list[Way]:
 
 
 def _list_private_routes(facts: FactSet) -> list[Way]:
-    """Return the routes at private addresses, to which a router may forward; none once the owner has answered."""
-    if facts.exposure:
-        return []
-    ways = [way for way in _list_ways(facts) if way.entrance not in list_tailnet_entrances(facts)]
-    return [way for way in ways if way.zone == "network" and way.hosts and way.through not in ("service", "tailnet")]
+    """Return the routes at private addresses, to which a router may forward."""
+    ways = [way for way in _list_unanswered_private(facts) if way.entrance not in list_tailnet_entrances(facts)]
+    return [way for way in ways if way.hosts and way.through not in ("service", "tailnet")]
 
 
 def _list_private_services(facts: FactSet) -> list[Way]:
-    """Return the Services to which a router may forward, as for Plex or WireGuard; none once the owner has answered."""
-    if facts.exposure:
-        return []
-    return [
-        way for way in _list_ways(facts) if (way.zone, way.through) == ("network", "service") and not way.is_entrance
-    ]
+    """Return the Services at private addresses, to which a router may forward, as for Plex or WireGuard."""
+    return [way for way in _list_unanswered_private(facts) if way.through == "service" and not way.is_entrance]
+
+
+def _list_unanswered_private(facts: FactSet) -> list[Way]:
+    """Return the paths from the private network; once the owner has answered, the paths that they skipped."""
+    if not facts.exposure:
+        return [way for way in _list_ways(facts) if way.zone == "network"]
+    is_unsorted = survey_of(facts).statements.is_unsorted
+    # An answer about a host may have opened a gateway that was skipped.
+    ways = [way for way in _list_ways(facts) if way.zone in ("network", "unknown") or way.is_stated]
+    return [way for way in ways if is_unsorted([name_entry(way), *name_exactly(way)])]
 
 
 def _list_unsettled(facts: FactSet) -> dict[Application, NotKnown]:

@@ -3,7 +3,6 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -24,7 +23,7 @@ from kubefolio.model.reach.ports import (
     restrict,
     widest,
 )
-from kubefolio.model.reach.sharing import Port, SharedPorts, list_ports, name_entrance
+from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
 from kubefolio.model.reach.statements import EVERYTHING, Statement, Statements, list_names
 from kubefolio.model.reach.wiring import Wiring, place_of
 
@@ -157,11 +156,14 @@ class RouteJudge:
     def _state(self, way: Way, attachment: Attachment, host: str, names: list[str], guards: Sequence[Guard]) -> Way:
         """Return a route's network path as the `exposure` option changes it.
 
-        An entry for the exact host decides. With a broader one, like `gateway/public`, IP allow lists apply.
+        An entry for the exact host overrides IP allow lists. With a broader one, like `gateway/public`, they apply.
         """
         statement = self._statements.find(names, host, self._shared.list_names(attachment))
-        if statement and statement.opens and self._is_private_side(attachment, host):
-            statement = self._find_closing(attachment)
+        # With split DNS, a public host also has a route at a private gateway, which its entry doesn't open.
+        if statement and statement.opens and way.zone != "internet":
+            private_gateway = self._find_private_gateway(attachment)
+            if private_gateway and self._is_public_elsewhere(attachment, host):
+                statement = private_gateway
         if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
         if statement and statement.opens:
@@ -181,34 +183,24 @@ class RouteJudge:
             own = replace(own, is_inferred=True)
         return widest([by_others, own] if own.reason == NO_ADDRESS else [own, by_others])
 
-    def _is_private_side(self, attachment: Attachment, host: str) -> bool:
-        """Return whether the owner calls a rule's gateway private, and the internet can reach its host at another one.
+    def _is_public_elsewhere(self, attachment: Attachment, host: str) -> bool:
+        """Return whether the internet reaches a rule's host and Services at another port that's not called private."""
+        own_ports = list_ports(attachment) | self._shared.list_possible_ports(attachment)
+        for other in self._wiring.attachments:
+            if host not in other.rule.hosts or other.rule.backends != attachment.rule.backends:
+                continue
+            if own_ports & list_ports(other) or self._find_private_gateway(other):
+                continue
+            if self._judge_host(other, host, self._list_guards(other)).zone == "internet":
+                return True
+        return False
 
-        With split DNS, a public host has a route at both gateways, and only one of them has the forwarded port.
-        """
-        if not self._find_closing(attachment):
-            return False
-        own = list_ports(attachment) | self._shared.list_possible_ports(attachment)
-        others = self._unclosed_ports.get(host, set())
-        return bool(others) and own.isdisjoint(others)
-
-    def _find_closing(self, attachment: Attachment) -> Statement | None:
+    def _find_private_gateway(self, attachment: Attachment) -> Statement | None:
         """Return the entry of `exposure.network` that names a rule's gateway, unless a more specific one opens it."""
         statement = self._statements.find(name_entrance(attachment.entrance), "", self._shared.list_names(attachment))
         if statement is None or statement.opens or statement.entry == EVERYTHING:
             return None
         return statement
-
-    @cached_property
-    def _unclosed_ports(self) -> dict[str, set[Port]]:
-        """Return the ports that serve each host, except on a tailnet and at the gateways in `exposure.network`."""
-        ports = defaultdict[str, set[Port]](set)
-        for attachment in self._wiring.attachments:
-            is_closed = attachment.entrance.zone == "network" or self._find_closing(attachment)
-            if attachment.rule.backends and not is_closed:  # a redirect to HTTPS leads to another port
-                for host in attachment.rule.hosts:
-                    ports[host] |= list_ports(attachment)
-        return ports
 
     def _guard_stated(self, way: Way, entrance: Entrance, guards: Iterable[Guard]) -> Way:
         if way.zone in _MAY_BE_OPEN and (self._wiring.tunnels.hidden or self._wiring.has_tunnel(entrance)):
@@ -242,7 +234,12 @@ class RouteJudge:
         for backend in attachment.rule.backends:
             names += list_names("service", f"{backend.namespace}/{backend.service}")
         statement = self._statements.find(names)
-        return statement.apply(way) if statement and statement.entry != EVERYTHING else way
+        if statement is None or statement.entry == EVERYTHING:
+            return way
+        # A no may be about the Service's own load balancer, while the question about its gateway was skipped.
+        if not statement.opens and self._statements.is_unsorted(name_entrance(attachment.entrance)):
+            return way
+        return statement.apply(way)
 
     # --- tunnels
 
