@@ -462,9 +462,35 @@ def test_ci_says_that_an_empty_cluster_replaces_the_site_and_uses_the_old_snapsh
     way.publish()
     site.succeed("snapshot", "../snapshot.age")
     lab.reinstall("second")
-    output = way.publish().output
+    assert "set KUBEFOLIO_ACCEPT_LOSS=1 once" in way.publish().output
+    output = way.publish(KUBEFOLIO_ACCEPT_LOSS="1").output
     assert "replaces the site of another cluster" in output
     assert CLEAN not in output + way.publish().output
     Path("../snapshot.age").rename("snapshot.age")
     site.write("docs/index.md", TYPED)
     assert judge_typed_name(way) == "stops"
+
+
+@pytest.mark.parametrize("flags", [(), ("--no-strict",), ("--markdown", "pages")])
+def test_an_empty_successor_only_gets_the_site_with_the_flags_that_are_advised(site, lab, flags):
+    site.configure(sources={**lab.sources, "prometheus": f"{lab.url}/prometheus"}, only=["applications"])
+    site.succeed("build", *flags)
+    lab.reinstall("second")
+    lab.refused, lab.status = MISHAPS["Prometheus is down"]
+    output = site.refuse("build", *flags, code=3)
+    assert "The site is from another cluster" in output
+    site.succeed("build", *flags, *re.search(r"add (--.*?)\.", output)[1].split())
+
+
+@pytest.mark.parametrize(("uid", "flags"), [("first", ()), ("second", ("--no-strict", "--into", "www"))])
+def test_the_same_cluster_and_an_unattended_builder_may_publish_an_empty_site(site, lab, uid, flags):
+    site.succeed("build", *flags)
+    lab.reinstall(uid)
+    site.succeed("build", *flags)
+
+
+def test_a_stopped_build_says_that_it_has_read_another_cluster(site, lab):
+    site.succeed("build")
+    lab.uid = "second"
+    site.write("docs/index.md", "# Home\n\n[Git](app:gitea)\n")
+    assert "replaces the site of another cluster" in site.refuse("build")

@@ -23,7 +23,8 @@ from kubefolio.config.settings import Settings
 from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.git_ignore import exclude_from_git
 from kubefolio.core.owner_file import read_duration
-from kubefolio.facts.problems import select_problems
+from kubefolio.facts.problems import SourceProblem
+from kubefolio.pipeline.callbacks import Takeover
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.policy import Policy
@@ -117,7 +118,8 @@ def _locate(folder: Path | str) -> Path:
 
 def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
     site = OwnSite()
-    policy = Policy(accepts_loss=accepts_loss, readable_before=read_record(folder).readable)
+    before = read_record(folder)
+    policy = Policy(accepts_loss=accepts_loss, readable_before=before.readable, ids_before=before.cluster_ids)
     refuse_worse_site(site.edition.clusters, policy)
     show([*site.problems, *(Finding("warning", problem.text) for problem in judge_empty(site.edition))], err=True)
     files = site.render(folder)
@@ -157,8 +159,8 @@ def _saying_that_it_stopped(content: Content) -> Iterator[None]:
     except SettingsError:  # the build hasn't begun, and the message ends with what to type
         raise
     except KubefolioError as error:
-        causes = [cause for cause in select_problems(content.log.list_warnings()) if cause not in str(error)]
-        show([Finding("warning", cause) for cause in causes], err=True)
+        causes = [text for text in content.log.list_warnings() if isinstance(text, SourceProblem | Takeover)]
+        show([Finding("warning", cause) for cause in causes if cause not in str(error)], err=True)
         code = show_error(error)
         step = "Correct what's marked above, and build again"
         is_only_strict = not list_blockers(content.log.reported, replace(content.policy, is_strict=False))

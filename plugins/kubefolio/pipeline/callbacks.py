@@ -28,5 +28,11 @@ class Uncounted(str):
     __slots__ = ()
 
 
+class Takeover(Uncounted):
+    """The warning that another cluster gets the site. A stopped build shows it too, since it may be the cause."""
+
+    __slots__ = ()
+
+
 def ignore(_text: str) -> None:
     """Ignore progress and warnings."""

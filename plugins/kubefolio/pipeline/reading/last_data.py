@@ -36,6 +36,8 @@ from kubefolio.pipeline.reading.fallback import stand_in
 from kubefolio.pipeline.reading.losses import (
     find_restriction,
     find_shortfall,
+    has_own_workloads,
+    is_empty,
     is_other_cluster,
     list_lacking,
     lists_nothing,
@@ -177,7 +179,7 @@ class LastData:
         last = _read_outline(replaced)
         if last is None:
             return
-        if not cluster_of(last) and _has_own_workloads(last) and _is_empty(facts):
+        if not cluster_of(last) and has_own_workloads(last) and is_empty(facts):
             write_whole(self.locate(_NO_ID), replaced.read_bytes())
         elif lacking := list_lacking(facts, last):
             label = sha256(ascii(lacking).encode()).hexdigest()[:16]  # in place of the sources
@@ -195,14 +197,14 @@ class LastData:
         """Return how to see the cluster that this one has replaced, unless the owner has confirmed the rebuild."""
         for file in self._list_unconfirmed(cluster_of(facts)):
             last = _read_outline(file)
-            if not last or not _has_own_workloads(last):
+            if not last or not has_own_workloads(last):
                 continue
             chosen = f"--from {self._name} " if self._settings.cluster_names else ""
             step = f"To see its private site: kubefolio serve {chosen}--from {shlex.quote(str(file))}"
             if lists_nothing(facts):
                 return f"the only last data is from other sources, such as an older kubeconfig. {step}"
             former_id = _read_id(file)
-            is_other = bool(cluster_of(facts)) or former_id == _NO_ID or _is_empty(facts)
+            is_other = bool(cluster_of(facts)) or former_id == _NO_ID or is_empty(facts)
             # New certificates count as other sources, but so does a second cluster that runs beside this one.
             if is_other and (self.locate(former_id).exists() or _was_read_before(last, facts)):
                 confirm = f'Once you have restored it, give the kubefolio plugin rebuilt_from: ["{former_id}"]'
@@ -234,15 +236,6 @@ def _read_outline(file: Path) -> FactSet | None:
 
 def _read_id(file: Path) -> str:
     return file.stem.rpartition("-")[2]
-
-
-def _has_own_workloads(facts: FactSet) -> bool:
-    """Return whether a cluster got further than its installation, so that there may be something to restore."""
-    return any(each.namespace != "kube-system" for each in (*seen(facts.deployments), *seen(facts.pods)))
-
-
-def _is_empty(facts: FactSet) -> bool:
-    return not isinstance(facts.deployments.value, Missing) and not _has_own_workloads(facts)
 
 
 def _was_read_before(last: FactSet, successor: FactSet) -> bool:
