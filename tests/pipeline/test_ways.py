@@ -494,3 +494,29 @@ def test_a_stopped_build_says_that_it_has_read_another_cluster(site, lab):
     lab.uid = "second"
     site.write("docs/index.md", "# Home\n\n[Git](app:gitea)\n")
     assert "replaces the site of another cluster" in site.refuse("build")
+
+
+# --- one cause, one message
+
+
+@pytest.fixture
+def proxied(site, lab):
+    """Return a built site whose Prometheus is behind the API server's proxy."""
+    site.configure(sources={**lab.sources, "prometheus": "http://store.metrics.svc:9090"}, only=["applications"])
+    site.succeed("build")
+    return site
+
+
+def test_a_lockout_is_named_once_with_advice_that_works(proxied, lab):
+    proxied.succeed("snapshot")
+    lab.refused = "/v1"
+    assert "nothing in it can be listed" in proxied.refuse("snapshot", code=3)
+    assert "add --accept-loss --no-strict." in proxied.refuse("build", code=3)
+    assert proxied.succeed("build", "--private", "--no-strict").count("may not list") == 1
+    proxied.succeed("build", "--accept-loss", "--no-strict")
+
+
+def test_an_expired_login_asks_for_a_new_one(proxied, lab):
+    lab.refused, lab.status = "/", 401
+    for command in ("build", "snapshot", "check"):
+        assert proxied.run(command).output.count("Log in again") == 1
