@@ -63,6 +63,15 @@ def test_a_source_that_does_not_answer_leaves_claims_unverified(folder: Path) ->
     assert '? claims.yml:1: "always up"\n    Not verified: ' in result.stdout
 
 
+def test_claims_that_are_unverified_for_one_reason_are_counted(folder: Path) -> None:
+    (folder / "mkdocs.yml").write_text("site_name: x\nplugins: [kubefolio]\n")
+    claim = "says: always up, measure: api.availability, window: 30d, expect: '>= 99.9 %'"
+    claims = "".join(f"- {{id: {name}, {claim}}}\n" for name in "abc")
+    source = ("--prometheus", "http://127.0.0.1:9")
+    assert '"always up" (and 2 more)\n    Not verified: ' in check(claims, *source).stdout
+    assert check(claims, *source, "-o", "json").stdout.count("Not verified") == 3
+
+
 def test_text_output_has_passed_count_and_next_steps() -> None:
     lines = check(FAILS + UNMEASURED + WARNS + HOLDS + STATED).stdout.splitlines()
     assert lines == [

@@ -22,6 +22,7 @@ from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment, describe_object
 from tests.real.servers.faults import Answer, Faults
+from tests.real.servers.faulty import faulty_http
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import write_kubeconfig
 from tests.scaffold.test_beside import git
@@ -520,3 +521,20 @@ def test_an_expired_login_asks_for_a_new_one(proxied, lab):
     lab.refused, lab.status = "/", 401
     for command in ("build", "snapshot", "check"):
         assert proxied.run(command).output.count("Log in again") == 1
+
+
+def test_prometheus_is_not_blamed_while_the_cluster_is_down(proxied, tmp_path):
+    write_kubeconfig(tmp_path / "lab", url="http://127.0.0.1:9", token="t")
+    for command in ("build", "check"):
+        output = proxied.run(command).output
+        assert len(re.findall("can't be reached|doesn't answer", output)) == 1
+    output = proxied.refuse("doctor")
+    assert "doesn't answer at 127.0.0.1:9" in output
+    assert "- Prometheus  not known" in output
+
+
+def test_an_api_server_that_has_failed_is_not_asked_for_prometheus(proxied, tmp_path):
+    with faulty_http() as server:
+        write_kubeconfig(tmp_path / "lab", url=server.url, token="t")
+        proxied.refuse("build")
+    assert [request.path for request in server.faults.requests] == ["/version"]

@@ -29,7 +29,7 @@ from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.facts.problems import failed_sources, is_failure, name_cluster
+from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, name_cluster, sum_up
 from kubefolio.measures.applications import NOT_LISTED, explain_unknown
 from kubefolio.pipeline.edition import list_site_problems
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
@@ -97,6 +97,8 @@ def check_command(
     is_for_owner = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
     site_dir = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
     findings = list(_check_inputs(site, strict=strict, shows_weak_points=private or is_for_owner))
+    if not ctx.meta.get("form"):  # a report needs the place of each claim
+        findings = list(_fold_unverified(findings))
 
     in_next_build = rehearse_build(site)
     in_built_site = [] if skip_site else list(_scan(site, site_dir))
@@ -128,6 +130,17 @@ def _check_inputs(site: OwnSite, *, strict: bool, shows_weak_points: bool) -> It
     yield from find_unapproved_names(site.edition)
 
 
+def _fold_unverified(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the findings, with one for all claims that are unverified for the same reason."""
+    groups: dict[str | int, list[Finding]] = {}
+    for index, finding in enumerate(findings):
+        reason = finding.text.partition("\n")[2] if finding.level == "unverified" else ""
+        groups.setdefault(reason or index, []).append(finding)
+    for cause, alike in groups.items():
+        claims = [finding.text.partition("\n")[0] for finding in alike]
+        yield replace(alike[0], text=f"{sum_up(claims)}\n{cause}") if alike[1:] else alike[0]
+
+
 def _is_listed(finding: Finding, listed: Iterable[Finding]) -> bool:
     """Return whether there's an error for the same line already. The build names some mistakes without their line."""
     errors = [each for each in listed if each.level == "error" and each.line]
@@ -144,7 +157,8 @@ def _describe_sources(site: OwnSite) -> Iterator[Finding]:
     )
     unread = list_site_problems(replace(edition, clusters=down))
     for problem in site.problems:
-        yield replace(problem, level="unverified") if problem.text in unread else problem
+        if not is_for_doctor(problem.text):
+            yield replace(problem, level="unverified") if problem.text in unread else problem
     for cluster in edition.clusters:
         if is_locked_out(cluster.facts):
             yield Finding("unverified", name_cluster(cluster.name, NOTHING_LISTED) if cluster.name else NOTHING_LISTED)

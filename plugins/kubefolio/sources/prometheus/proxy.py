@@ -26,10 +26,7 @@ _PING = "query?query=vector%281%29"
 def reach(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Connection:
     """Return a connection on which the server answers, or raise FetchError."""
     direct = connect(settings)
-    # The proxy passes no credentials on, and checks no certificate.
-    is_secured = "Authorization" in direct.headers or settings.ca_file
-    is_service = _SERVICE_URL.fullmatch(settings.url)
-    if kubernetes is None or not is_service or is_secured or kubernetes_client.is_in_cluster(kubernetes):
+    if kubernetes is None or not uses_proxy(settings, kubernetes):
         return _ping(direct)
     try:
         return reach_through_proxy(settings, kubernetes)
@@ -37,6 +34,14 @@ def reach(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -
         with suppress(FetchError):  # a VPN may lead to Services, too
             return _ping(direct)
         raise
+
+
+def uses_proxy(settings: PrometheusSettings, kubernetes: KubernetesSettings) -> bool:
+    """Return whether the server is first looked for behind the API server."""
+    # The proxy passes no credentials on, and checks no certificate.
+    is_secured = "Authorization" in connect(settings).headers or settings.ca_file
+    is_service = bool(_SERVICE_URL.fullmatch(settings.url))
+    return is_service and not is_secured and not kubernetes_client.is_in_cluster(kubernetes)
 
 
 class ProxyError(FetchError):
