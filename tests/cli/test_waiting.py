@@ -2,6 +2,7 @@
 
 import json
 import signal
+import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -117,3 +118,12 @@ def test_zensicals_place_is_only_quoted_if_it_has_a_link(tmp_path, place, link):
     (tmp_path / "a.md").write_text("Una [alerta](gone.md)\n", "utf-8")
     printed = f"Warning: page does not exist\n ╭─[ a.md:{place} ]"
     assert list(list_broken_links(printed, tmp_path)) == [f"docs/a.md: {link}: page does not exist"]
+
+
+@pytest.mark.slow
+def test_a_handshake_that_hangs_names_the_limit_for_connecting(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        url = f"https://127.0.0.1:{silent.getsockname()[1]}"
+        write_site(tmp_path, sources={"prometheus": {"url": url, "timeout_s": FOR_EVER}})
+        assert "no answer within 5 s" in CliRunner().invoke(main, ["build"]).output

@@ -106,7 +106,8 @@ class Connection:
 
     def _get(self, path: str, deadline: float) -> bytes:
         end_if_stopped()
-        read_s = min(self.limits.read_s, deadline - time.monotonic())
+        started = time.monotonic()
+        read_s = min(self.limits.read_s, deadline - started)
         if read_s <= 0:
             raise _late(self.limits)
         timeout = urllib3.Timeout(connect=min(CONNECT_S, read_s), read=read_s)
@@ -116,7 +117,10 @@ class Connection:
         except HTTPError as error:
             if time.monotonic() >= deadline:
                 raise _late(self.limits) from error
-            reason, again = _describe(error, self.limits)
+            # urllib3 calls a TLS handshake that hangs a read timeout, so only the clock tells which limit it was.
+            waited_s = time.monotonic() - started
+            limit_s = min(CONNECT_S, self.limits.read_s) if waited_s < read_s else self.limits.read_s
+            reason, again = _describe(error, limit_s)
             raise FetchError(reason, is_transient=again) from error
         try:
             body = _read_body(response, self.limits, deadline)
@@ -143,7 +147,7 @@ def _read_body(response: urllib3.BaseHTTPResponse, limits: Limits, deadline: flo
     except HTTPError as error:
         if time.monotonic() >= deadline:
             raise _late(limits) from error
-        raise FetchError(_describe(error, limits)[0], is_transient=True) from error
+        raise FetchError(_describe(error, limits.read_s)[0], is_transient=True) from error
     expected = response.headers.get("content-length")
     if expected and "content-encoding" not in response.headers and expected.isdecimal() and size < int(expected):
         raise FetchError(Message("the connection closed in the middle of an answer"), is_transient=True)
@@ -166,7 +170,7 @@ def _check_status(response: urllib3.BaseHTTPResponse, body: bytes) -> None:
     raise FetchError(words, status, is_transient=status in RETRIED, after_s=after_s, body=body[:ERROR_BYTES])
 
 
-def _describe(error: HTTPError, limits: Limits) -> tuple[str, bool]:
+def _describe(error: HTTPError, limit_s: float) -> tuple[str, bool]:
     """Return why a request failed, without addresses, and whether to try again."""
     cause = error.reason if isinstance(error, MaxRetryError) else error
     if isinstance(cause, ProxyError):
@@ -174,7 +178,7 @@ def _describe(error: HTTPError, limits: Limits) -> tuple[str, bool]:
     if isinstance(cause, NewConnectionError):
         return Message("the connection was refused or the name is not known"), False
     if isinstance(cause, TimedOut):
-        return Message("no answer within {seconds} s", seconds=f"{limits.read_s:g}"), False
+        return Message("no answer within {seconds} s", seconds=f"{limit_s:g}"), False
     if isinstance(cause, SSLError):
         return Message("TLS: the server's certificate is not trusted or the handshake failed"), False
     return Message("the connection broke"), True
