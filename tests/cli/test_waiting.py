@@ -1,6 +1,7 @@
 """A command that waits says for what, and ends when it's told to. One cause gives one warning."""
 
 import json
+import os
 import signal
 import socket
 import subprocess
@@ -15,8 +16,11 @@ from kubefolio.engines.zensical.output import list_broken_links
 from kubefolio.pipeline.rules import fold_alike, judge_pages
 from tests.engines.sites import SmallSite
 from tests.forking import forked
+from tests.pipeline.test_ways import commit
 from tests.real.servers.faults import delay, reply
 from tests.real.servers.faulty import faulty_http, prometheus_answer
+from tests.real.servers.ports import free_port
+from tests.scaffold.test_beside import git
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 FOR_EVER = 3600
@@ -36,7 +40,7 @@ def write_site(folder, **options):
         ("kubefolio", "prometheus", signal.SIGINT, "Still querying Prometheus, ", 130),
         ("kubefolio", "prometheus", signal.SIGTERM, "Still querying Prometheus, ", 143),
         ("kubefolio", "gitops", signal.SIGTERM, "Still fetching the repository, 0.0 MB", 143),
-        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", -signal.SIGTERM),
+        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", 143),
     ],
 )
 def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, line, code):
@@ -127,3 +131,35 @@ def test_a_handshake_that_hangs_names_the_limit_for_connecting(tmp_path, monkeyp
         url = f"https://127.0.0.1:{silent.getsockname()[1]}"
         write_site(tmp_path, sources={"prometheus": {"url": url, "timeout_s": FOR_EVER}})
         assert "no answer within 5 s" in CliRunner().invoke(main, ["build"]).output
+
+
+@pytest.fixture
+def helm(tmp_path, monkeypatch):
+    """Work in a site with two charts from two servers, and return the script that runs as Helm."""
+    for name in ("a", "b"):
+        source = {"repoURL": f"https://{name}.example", "chart": name, "targetRevision": "1.0.0"}
+        spec = {"source": source, "destination": {"name": "in-cluster", "namespace": name}}
+        head = {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": name}}
+        SmallSite(tmp_path / "infra").write(f"apps/{name}.yaml", json.dumps(head | {"spec": spec}))
+    git("init", str(tmp_path / "infra"))
+    commit(tmp_path / "infra")
+    write_site(tmp_path / "attic", sources={"gitops": {"url": (tmp_path / "infra").as_uri(), "pull_charts": True}})
+    monkeypatch.chdir(tmp_path / "attic")
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    (tmp_path / "helm").touch(mode=0o755)
+    return tmp_path / "helm"
+
+
+@pytest.mark.slow
+def test_sigterm_to_mkdocs_leaves_no_helm_and_no_folder(helm, tmp_path, monkeypatch):
+    helm.write_text(f"#!/bin/sh\necho $$ > {tmp_path}/pid\nexec sleep 60\n")
+    (tmp_path / "tmp").mkdir()
+    monkeypatch.setenv("TMPDIR", str(tmp_path / "tmp"))
+    command = [sys.executable, "-m", "mkdocs", "serve", "-a", f"127.0.0.1:{free_port()}"]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, encoding="utf-8") as child:
+        next(line for line in child.stderr if "asking chart servers" in line or "Serving on" in line)
+        child.terminate()
+        child.communicate()
+    assert not list((tmp_path / "tmp").iterdir())
+    with pytest.raises(ProcessLookupError):
+        os.kill(int((tmp_path / "pid").read_text()), 0)

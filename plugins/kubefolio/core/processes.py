@@ -6,7 +6,9 @@ import os
 import signal
 import subprocess
 import sys
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from threading import current_thread, main_thread
 from typing import Protocol
 
 _MAX_WORKERS = 2
@@ -35,3 +37,16 @@ def kill_tree(process: Process) -> None:
             subprocess.run(command, capture_output=True, check=False)  # noqa: S603  # part of Windows
         else:
             os.killpg(process.pid, signal.SIGKILL)
+
+
+@contextmanager
+def cleaning_up_at_sigterm() -> Iterator[None]:
+    """Let SIGTERM raise SystemExit unless it has a handler. By default, children and temporary folders would stay."""
+    may_handle = current_thread() is main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL
+    if may_handle:
+        signal.signal(signal.SIGTERM, lambda number, _frame: sys.exit(128 + number))
+    try:
+        yield
+    finally:
+        if may_handle:
+            signal.signal(signal.SIGTERM, signal.SIG_DFL)
