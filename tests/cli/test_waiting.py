@@ -2,16 +2,20 @@
 
 import json
 import os
+import re
 import signal
 import socket
 import subprocess
 import sys
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.core.progress import listen
+from kubefolio.core.threads import Pool, gather
 from kubefolio.engines.zensical.output import list_broken_links
 from kubefolio.pipeline.rules import fold_alike, judge_pages
 from tests.engines.sites import SmallSite
@@ -163,3 +167,24 @@ def test_sigterm_to_mkdocs_leaves_no_helm_and_no_folder(helm, tmp_path, monkeypa
     assert not list((tmp_path / "tmp").iterdir())
     with pytest.raises(ProcessLookupError):
         os.kill(int((tmp_path / "pid").read_text()), 0)
+
+
+def test_a_count_of_tasks_has_a_clock():
+    steps = []
+    with listen(steps.append), Pool(1) as pool:
+        gather("asking", [pool.submit(int), pool.submit(int)])
+    assert re.fullmatch(r"asking, 0 of 2, \d+ s", steps[0])
+
+
+@pytest.mark.slow
+def test_zensicals_clock_reaches_the_terminal(tmp_path):
+    SmallSite(tmp_path, "zensical").configure()
+    screen, terminal = os.openpty()
+    shown = b""
+    with subprocess.Popen([sys.executable, "-m", "kubefolio", "build"], cwd=tmp_path, stderr=terminal) as child:
+        os.close(terminal)
+        with suppress(OSError), os.fdopen(screen, "rb") as stream:  # Linux ends a terminal with an error
+            while chunk := stream.read1():
+                shown += chunk
+    assert child.returncode == 0
+    assert re.search(rb"with Zensical, \d+ s", shown)

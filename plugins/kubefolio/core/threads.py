@@ -80,15 +80,14 @@ def end_if_stopped() -> None:
 
 
 def gather(step: str, tasks: Iterable[Future[_Result]]) -> list[_Result]:
-    """Return the results of tasks in their order. Meanwhile, report how many have ended."""
+    """Return the results of tasks in their order. Meanwhile, report how many have ended, and the time."""
     futures = list(tasks)
     pending = set(futures)
     started = time.monotonic()
     while pending:
+        progress = f"{time.monotonic() - started:.0f} s"
         if futures[1:]:
-            progress = f"{len(futures) - len(pending)} of {len(futures)}"
-        else:
-            progress = f"{time.monotonic() - started:.0f} s"
+            progress = f"{len(futures) - len(pending)} of {len(futures)}, {progress}"
         report_progress(Wait(f"{step}, {progress}"))
         ended, pending = wait(pending, _WAKE_S, FIRST_EXCEPTION)
         for future in ended:
