@@ -188,3 +188,14 @@ def test_zensicals_clock_reaches_the_terminal(tmp_path):
                 shown += chunk
     assert child.returncode == 0
     assert re.search(rb"with Zensical, \d+ s", shown)
+
+
+@pytest.mark.slow
+def test_a_build_names_the_first_charts_error_and_doctor_has_all_in_full(helm):
+    error = "a long story " * 50 + "with an end"
+    helm.write_text(f"#!/bin/sh\necho Error: $2 {error} >&2\nexit 1\n")
+    output = CliRunner().invoke(main, ["build"]).output
+    assert "a 1.0.0 (and 1 more). The first: --repo=https://a.example" in output
+    assert "To list them: kubefolio doctor\n" in output
+    assert error not in output
+    assert CliRunner().invoke(main, ["doctor"]).output.count(error) == 2

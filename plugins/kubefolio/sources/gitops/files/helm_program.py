@@ -9,6 +9,7 @@ import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+from textwrap import shorten
 from threading import TIMEOUT_MAX, Timer
 
 from kubefolio.core.processes import count_workers, kill_tree
@@ -125,4 +126,4 @@ def _read_error(file: Path) -> str:
     first_paragraph = error.partition("\n\n")[0]
     if first_paragraph.startswith("unknown flag"):
         return "this Helm is too old. Install 3.17 or newer"
-    return plain(" ".join(first_paragraph.split())[:300])
+    return plain(shorten(first_paragraph, 2000))
