@@ -5,8 +5,10 @@ import os
 import re
 import shlex
 import shutil
+import socket
 import subprocess
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -18,6 +20,7 @@ from kubefolio.core.files import cache_folder, find_asset
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.last_data import find_last_data, find_preview_data, list_last_data
+from kubefolio.pipeline.rules import fold_alike, judge_pages
 from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment, describe_object
@@ -501,8 +504,10 @@ def test_a_stopped_build_says_that_it_has_read_another_cluster(site, lab):
 
 
 @pytest.fixture
-def proxied(site, lab):
+def proxied(site, lab, monkeypatch):
     """Return a built site whose Prometheus is behind the API server's proxy."""
+    # The Service's name is tried too, and mustn't reach a DNS server.
+    monkeypatch.setattr(socket, "getaddrinfo", partial(socket.getaddrinfo, flags=socket.AI_NUMERICHOST))
     site.configure(sources={**lab.sources, "prometheus": "http://store.metrics.svc:9090"}, only=["applications"])
     site.succeed("build")
     return site
@@ -538,3 +543,15 @@ def test_an_api_server_that_has_failed_is_not_asked_for_prometheus(proxied, tmp_
         write_kubeconfig(tmp_path / "lab", url=server.url, token="t")
         proxied.refuse("build")
     assert [request.path for request in server.faults.requests] == ["/version"]
+
+
+def test_unknown_applications_are_counted_and_the_advised_command_lists_them(proxied, lab):
+    names = ["gitea", "grafana", "immich", "plex"] * 2
+    mistakes = [f"docs/a.md:{line}: unknown application '{name}'. Use its name" for line, name in enumerate(names)]
+    (folded,) = fold_alike(list(judge_pages(mistakes)))
+    assert "(and 3 more)" in folded.text
+    proxied.write("docs/a.md", "---\nprivate: true\n---\n" + "".join(f"[It](app:{name})\n\n" for name in names))
+    lab.reinstall("second")
+    lab.refused, lab.status = "/proxy", 404
+    output = proxied.succeed(*folded.text.partition("kubefolio ")[2].split())
+    assert all(f"unknown application '{name}'" in output for name in names)
