@@ -44,7 +44,7 @@ def write_site(folder, **options):
         ("kubefolio", "prometheus", signal.SIGINT, "Still querying Prometheus, ", 130),
         ("kubefolio", "prometheus", signal.SIGTERM, "Still querying Prometheus, ", 143),
         ("kubefolio", "gitops", signal.SIGTERM, "Still fetching the repository, 0.0 MB", 143),
-        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", 143),
+        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", 1),
     ],
 )
 def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, line, code):

@@ -41,10 +41,10 @@ def kill_tree(process: Process) -> None:
 
 @contextmanager
 def cleaning_up_at_sigterm() -> Iterator[None]:
-    """Let SIGTERM raise SystemExit unless it has a handler. By default, children and temporary folders would stay."""
+    """Let SIGTERM act like Ctrl-C unless it has a handler. By default, children and temporary folders would stay."""
     may_handle = current_thread() is main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL
     if may_handle:
-        signal.signal(signal.SIGTERM, lambda number, _frame: sys.exit(128 + number))
+        signal.signal(signal.SIGTERM, signal.default_int_handler)  # a preview would go on after SystemExit
     try:
         yield
     finally:
