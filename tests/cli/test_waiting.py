@@ -8,6 +8,7 @@ import socket
 import subprocess
 import sys
 from contextlib import suppress
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -199,3 +200,20 @@ def test_a_build_names_the_first_charts_error_and_doctor_has_all_in_full(helm):
     assert "To list them: kubefolio doctor\n" in output
     assert error not in output
     assert CliRunner().invoke(main, ["doctor"]).output.count(error) == 2
+
+
+@pytest.mark.slow
+def test_a_preview_in_colour_has_no_lines_of_macros_and_one_for_a_pages_todos(tmp_path, monkeypatch):
+    monkeypatch.delenv("NO_COLOR", raising=False)
+    monkeypatch.setenv("FORCE_COLOR", "1")
+    site = SmallSite(tmp_path)
+    site.configure()
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
+    site.write("docs/index.md", "# Home\n\nTODO: One.\n\nTODO: Two.\n")
+    command = [sys.executable, "-m", "mkdocs", "serve", "-a", f"127.0.0.1:{free_port()}"]
+    with subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.PIPE, encoding="utf-8") as child:
+        lines = list(takewhile(lambda line: "Serving on" not in line, child.stderr))
+        child.terminate()
+    assert "[macros]" not in "".join(lines)
+    (todo,) = [line for line in lines if "left out" in line]
+    assert "(and 1 more)" in todo

@@ -17,8 +17,8 @@ from kubefolio.engines.mkdocs import internals
 _ENGINE = CountHandler.__module__.partition(".")[0]
 """The parent of its loggers: `mkdocs`, or `properdocs`."""
 _END_OF_BUILD = "Documentation built"
-_MACROS_INVENTORY = re.compile(r"\[macros\] - (Config |Registering external |No default module)")
-"""mkdocs-macros lists its variables in each build, for each language."""
+_MACROS_INVENTORY = re.compile(r"(\x1b\[\d+m)?\[macros\] - (?!WARNING)")
+"""mkdocs-macros lists its modules and variables in each build, in colour on a terminal. Some warnings are INFO."""
 _config = ContextVar[MkDocsConfig | None]("config", default=None)
 """That of the language whose pages are being rendered."""
 
@@ -67,7 +67,7 @@ class PreviewLog(logging.Filter):
         if record.levelno < logging.INFO or record.name.endswith(".livereload"):
             return True
         text = record.getMessage()
-        if _MACROS_INVENTORY.match(text):
+        if record.levelno == logging.INFO and _MACROS_INVENTORY.match(text):
             return logging.getLogger(_ENGINE).isEnabledFor(logging.DEBUG)
         config = _config.get()
         page = internals.find_current_page(config) if config else None
