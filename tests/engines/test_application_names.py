@@ -403,7 +403,7 @@ def test_check_does_not_pass_a_claim_whose_application_only_the_key_finds(tmp_pa
     checked = site.run("check", "--from", "snapshot.json")
 
     assert checked.code == 3
-    assert '? claims.yml:1: "it runs"\n    Not verified: ' in checked.output
+    assert '? claims.yml:1: "it runs" (and 1 more)\n    Not verified: ' in checked.output
     assert "quizzard" not in checked.output
 
 

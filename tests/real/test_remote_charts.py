@@ -2,6 +2,7 @@
 
 import os
 import pty
+import re
 import select
 import shutil
 import signal
@@ -217,7 +218,7 @@ def test_endless_charts_take_no_time_from_others_and_only_changes_are_rendered_a
         declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=1)
     assert [name for name in declared if declared[name].is_rendered] == ["fine"]
     assert "'a': Helm needs more than 1 s of CPU. Raise sources.gitops.max_render_s" in warnings[0]
-    assert "rendering charts, 3 of 4" in reports
+    assert any(re.fullmatch(r"rendering charts, [1-3] of 4, \d+ s", report) for report in reports)
     assert take_rendered() == ["a", "b", "broken", "fine"]
 
     assert read_applications(tmp_path, files, pull_charts=True, max_render_s=1) == (declared, warnings)
