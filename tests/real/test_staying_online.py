@@ -59,7 +59,9 @@ def test_a_snapshot_keeps_what_can_no_longer_be_read(site, proxy):
     for path, status in ((POD_LISTS, 500), (ALL_LISTS, 401), (ALL_LISTS, 403), (PODS_OF_ALL_NAMESPACES, 403)):
         proxy.faults.clear()
         proxy.faults.set(path, faults.status(status))
-        assert "snapshot.json has data that can't be read now" in site.refuse("snapshot", code=3)
+        output = site.refuse("snapshot", code=3)
+        assert ("nothing in it can be listed" if path == ALL_LISTS else "has data that can't be read now") in output
+        assert ("Log in again" in output) == (status == 401)
 
 
 def test_a_loss_is_accepted_once(site, proxy):
