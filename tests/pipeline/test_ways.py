@@ -519,7 +519,7 @@ def test_a_lockout_is_named_once_with_advice_that_works(proxied, lab):
     assert "nothing in it can be listed" in proxied.refuse("snapshot", code=3)
     assert "add --accept-loss --no-strict." in proxied.refuse("build", code=3)
     assert proxied.succeed("build", "--private", "--no-strict").count("may not list") == 1
-    proxied.succeed("build", "--accept-loss", "--no-strict")
+    assert "from other sources" not in proxied.succeed("build", "--accept-loss", "--no-strict")
 
 
 def test_an_expired_login_asks_for_a_new_one(proxied, lab):

@@ -201,9 +201,11 @@ class LastData:
                 continue
             chosen = f"--from {self._name} " if self._settings.cluster_names else ""
             step = f"To see its private site: kubefolio serve {chosen}--from {shlex.quote(str(file))}"
-            if lists_nothing(facts):
-                return f"the only last data is from other sources, such as an older kubeconfig. {step}"
             former_id = _read_id(file)
+            if lists_nothing(facts):
+                if self.locate(former_id).exists():  # it's of these sources, and the owner has accepted its loss
+                    return ""
+                return f"the only last data is from other sources, such as an older kubeconfig. {step}"
             is_other = bool(cluster_of(facts)) or former_id == _NO_ID or is_empty(facts)
             # New certificates count as other sources, but so does a second cluster that runs beside this one.
             if is_other and (self.locate(former_id).exists() or _was_read_before(last, facts)):
