@@ -158,6 +158,25 @@ def test_what_was_skipped_is_asked_again_and_no_answer_is_lost(first, capsys):
     assert not facts.exposure.unknown
 
 
+def test_a_later_pattern_does_not_undo_a_no(capsys):
+    external, internal = ENTRANCES[-2:]
+    gateways = [gateway(address="10.0.0.1", name="external"), gateway(address="10.0.0.2", name="internal")]
+    facts = cluster(*expose("gitea", external), *expose("immich", internal), *gateways)
+    facts, _ = answer(facts, {internal: "no"}, capsys)
+    facts, said = answer(facts, {external: "*.example.org"}, capsys)
+    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network"}
+    assert "Your no is kept for immich.example.org" in said
+
+
+def test_a_host_that_one_answer_leaves_out_is_opened_by_a_later_yes(capsys):
+    external = "gateway/edge/external"
+    objects = [*expose("gitea", "class/nginx"), *expose("immich", "class/nginx"), expose("immich", external)[-1]]
+    facts = cluster(*objects, gateway(address="10.0.0.1", name="external"))
+    facts, _ = answer(facts, {"class/nginx": "gitea.example.org"}, capsys)
+    facts, _ = answer(facts, {external: "yes"}, capsys)
+    assert list_zones(facts)["edge/external"] == "internet"
+
+
 def test_a_pattern_does_not_open_a_host_of_two_private_gateways(capsys):
     immich = expose("immich", "gateway/edge/internal")
     immich[-1]["spec"]["parentRefs"].append({"namespace": "edge", "name": "vpn"})

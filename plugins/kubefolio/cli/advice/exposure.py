@@ -172,9 +172,26 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
     for question, public in answers:
         if not public and _has_split_dns(facts, question):
             stated = _add_private(stated, question.entries)
+    answers += [(question, []) for question in _list_earlier_noes(facts, [*answered, *skipped])]
     for question, public in answers:
         stated = _add_private(stated, _keep_no(state_exposure(facts, stated), question, public))
     return stated
+
+
+def _list_earlier_noes(facts: FactSet, asked: Collection[str]) -> list[_Question]:
+    """Return a question for each gateway with the routes that an earlier run left private. A pattern may open them."""
+    by_gateway = defaultdict[str, list[Way]](list)
+    for way in _list_ways(facts) if facts.exposure else ():
+        gateway = _name_gateway(way)
+        if way.zone == "network" and gateway != _OTHERS and gateway not in asked:
+            by_gateway[gateway].append(way)
+    return [_Question(gateway, [gateway], {}, tuple(ways)) for gateway, ways in sorted(by_gateway.items())]
+
+
+def _list_skipped_hosts(answered: FactSet) -> set[str]:
+    """Return the hosts of the gateways that were skipped. In `exposure.network`, they would outrank a later yes."""
+    is_unsorted = survey_of(answered).statements.is_unsorted
+    return {host for way in _list_ways(answered) if is_unsorted([name_entry(way)]) for host in way.hosts}
 
 
 def _has_split_dns(facts: FactSet, question: _Question) -> bool:
@@ -207,7 +224,7 @@ def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) ->
     # The gateway's own entry would also close the hosts that a tunnel reaches through it.
     hosts = {str(host) for way in unknown for host in way.hosts}
     public_hosts = {host for way in _list_ways(answered) if way.zone == "internet" for host in way.hosts}
-    return sorted(filter(_is_closable, hosts - public_hosts))
+    return sorted(filter(_is_closable, hosts - public_hosts - _list_skipped_hosts(answered)))
 
 
 def _find_conflicts(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
@@ -393,7 +410,7 @@ def _close_the_rest(facts: FactSet, stated: StatedExposure, asked: Collection[st
             closed.update(way.hosts if entrance.lower() in open_names else (entrance,))
         else:
             closed.update(entry for entry in name_exactly(way) if entry in asked)
-    closed.difference_update(stated.unknown)
+    closed.difference_update(stated.unknown, _list_skipped_hosts(answered))
     exact = sorted(entry for entry in closed if is_entry(entry) and "*" not in entry)
     return _add_private(stated, (entry for entry in exact if entry.lower() not in open_names))
 

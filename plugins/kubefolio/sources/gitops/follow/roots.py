@@ -280,7 +280,7 @@ class Roots:
         candidates = self._list_candidates(manifests, [obj for obj in of_operator if obj.file not in applied_folders])
 
         # A root is a candidate that no other deploys, and that isn't retired, as by being commented out.
-        # A place is a file and a line. It has several objects if a chart renders it for several environments.
+        # A place is a file and a line. A chart may render it several times: in a loop, or for each environment.
         by_place: dict[Place, list[Obj]] = {}
         for obj in candidates.objects:
             by_place.setdefault(obj.place, []).append(obj)
