@@ -45,7 +45,7 @@ def write_site(folder, **options):
         ("kubefolio", "prometheus", signal.SIGINT, "Still querying Prometheus, ", 130),
         ("kubefolio", "prometheus", signal.SIGTERM, "Still querying Prometheus, ", 143),
         ("kubefolio", "gitops", signal.SIGTERM, "Still fetching the repository, 0.0 MB", 143),
-        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", 1),
+        ("mkdocs", "prometheus", signal.SIGTERM, "kubefolio: querying Prometheus, ", -signal.SIGTERM),
     ],
 )
 def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, line, code):
@@ -153,21 +153,6 @@ def helm(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
     (tmp_path / "helm").touch(mode=0o755)
     return tmp_path / "helm"
-
-
-@pytest.mark.slow
-def test_sigterm_to_mkdocs_leaves_no_helm_and_no_folder(helm, tmp_path, monkeypatch):
-    helm.write_text(f"#!/bin/sh\necho $$ > {tmp_path}/pid\nexec sleep 60\n")
-    (tmp_path / "tmp").mkdir()
-    monkeypatch.setenv("TMPDIR", str(tmp_path / "tmp"))
-    command = [sys.executable, "-m", "mkdocs", "serve", "-a", f"127.0.0.1:{free_port()}"]
-    with subprocess.Popen(command, stderr=subprocess.PIPE, encoding="utf-8") as child:
-        next(line for line in child.stderr if "asking chart servers" in line or "Serving on" in line)
-        child.terminate()
-        child.communicate()
-    assert not list((tmp_path / "tmp").iterdir())
-    with pytest.raises(ProcessLookupError):
-        os.kill(int((tmp_path / "pid").read_text()), 0)
 
 
 def test_a_count_of_tasks_has_a_clock():

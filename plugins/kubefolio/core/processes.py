@@ -6,9 +6,7 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
-from threading import current_thread, main_thread
+from contextlib import suppress
 from typing import Protocol
 
 _MAX_WORKERS = 2
@@ -37,16 +35,3 @@ def kill_tree(process: Process) -> None:
             subprocess.run(command, capture_output=True, check=False)  # noqa: S603  # part of Windows
         else:
             os.killpg(process.pid, signal.SIGKILL)
-
-
-@contextmanager
-def cleaning_up_at_sigterm() -> Iterator[None]:
-    """Let SIGTERM act like Ctrl-C unless it has a handler. By default, children and temporary folders would stay."""
-    may_handle = current_thread() is main_thread() and signal.getsignal(signal.SIGTERM) == signal.SIG_DFL
-    if may_handle:
-        signal.signal(signal.SIGTERM, signal.default_int_handler)  # a preview would go on after SystemExit
-    try:
-        yield
-    finally:
-        if may_handle:
-            signal.signal(signal.SIGTERM, signal.SIG_DFL)
