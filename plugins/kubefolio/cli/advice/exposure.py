@@ -172,16 +172,19 @@ def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposu
     for question, public in answers:
         if not public and _has_split_dns(facts, question):
             stated = _add_private(stated, question.entries)
-    answers += [(question, []) for question in _list_earlier_noes(facts, [*answered, *skipped])]
+    if facts.exposure:  # what it leaves private counts as a no, which a new pattern mustn't silently undo
+        unasked = _list_unasked_gateways(facts, [*answered, *skipped])
+        answers += [(question, []) for question in unasked]
     for question, public in answers:
-        stated = _add_private(stated, _keep_no(state_exposure(facts, stated), question, public))
+        closed = _keep_no(state_exposure(facts, stated), question, public)
+        stated = _add_private(stated, closed)
     return stated
 
 
-def _list_earlier_noes(facts: FactSet, asked: Collection[str]) -> list[_Question]:
-    """Return a question for each gateway with the routes that an earlier run left private. A pattern may open them."""
+def _list_unasked_gateways(facts: FactSet, asked: Collection[str]) -> list[_Question]:
+    """Return a question for the private routes of each gateway that this run hasn't asked about."""
     by_gateway = defaultdict[str, list[Way]](list)
-    for way in _list_ways(facts) if facts.exposure else ():
+    for way in _list_ways(facts):
         gateway = _name_gateway(way)
         if way.zone == "network" and gateway != _OTHERS and gateway not in asked:
             by_gateway[gateway].append(way)

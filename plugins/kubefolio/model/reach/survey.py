@@ -192,7 +192,8 @@ class Survey:
         known = [way for way in ways if way.zone != "unknown"]  # a statement under one of its names is enough
         # What the owner states about a host isn't a statement about the proxy in front of it.
         passing = self._passing_through.get(hop("Service", service), ())
-        way = widest([*(known or ways), *(replace(way, is_inferred=way.is_stated) for way in passing)])
+        by_routes = [replace(way, is_inferred=way.is_stated) for way in passing]
+        way = widest([*(known or ways), *by_routes])
         if way.zone == "inside":
             return []
         return [
