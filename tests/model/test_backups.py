@@ -1,5 +1,7 @@
 """Whether a volume is backed up, and whether off-cluster, from the objects of each tool."""
 
+from datetime import datetime, timedelta
+
 import msgspec
 import pytest
 import yaml
@@ -13,10 +15,12 @@ from kubefolio.measures.base import take
 from kubefolio.model.applications import applications
 from kubefolio.model.data.stated_backups import state_backups
 from kubefolio.model.data.storage import Storage
+from kubefolio.model.safeguards.data import judge_backups
 from kubefolio.model.verdict import NotKnown, Stated
 from tests.model.backup_objects import (
     CASES,
     LATER,
+    NIGHT,
     NONE,
     OFF_CLUSTER,
     SOMEWHERE,
@@ -52,6 +56,16 @@ def test_aliases_change_no_verdict(case):
     facts = read_objects(objects)
     redacting = redactor(facts)
     assert judge(redacting.redact(facts), redacting.texts.name(facts.volume_claims.known[0].name)) == expected
+
+
+@pytest.mark.parametrize("tool", [kopiur, k8up])
+@pytest.mark.parametrize(("age_days", "state"), [(1, "works"), (35, "works"), (100, "partly")])
+def test_without_a_known_schedule_an_old_backup_verifies_nothing(tool, age_days, state):
+    now = datetime.fromisoformat(NIGHT) + timedelta(days=age_days)
+    facts = read_objects(volume() + tool("nas"), now)
+    storage = Storage(facts)
+    stored = storage.of(facts.volume_claims.known[0])
+    assert judge_backups(storage, [stored]).state == state
 
 
 @pytest.mark.parametrize("tool", [data_mover, kopiur, k8up, barman, longhorn])

@@ -50,6 +50,8 @@ _WITH_STORES = {
 }
 _UNSCHEDULED = "@daily"
 """What a volume is held to without any schedule, so that deleting one silences no warning. Archived WAL counts."""
+_SLOWEST = "@monthly"
+"""What a volume is held to if its schedule isn't known, so that a backup from years ago verifies nothing."""
 
 
 @frozen
@@ -199,9 +201,11 @@ class Backups:
         return list(last_runs.values())
 
     def _find_overdue(self, copies: Sequence[BackupCopy]) -> BackupCopy | None:
-        if copies and all(copy.crons == () for copy in copies):
+        if copies and not any(copy.crons for copy in copies):
+            is_unscheduled = all(copy.crons == () for copy in copies)
+            assumed = _UNSCHEDULED if is_unscheduled else _SLOWEST
             saved_until = copies[0].replays_until or copies[0].last
-            return copies[0] if has_missed_runs(_UNSCHEDULED, saved_until, self._now) else None
+            return copies[0] if has_missed_runs(assumed, saved_until, self._now) else None
         for copy in {(copy.by, copy.crons): copy for copy in reversed(copies)}.values():
             if any(has_missed_runs(cron, copy.last, self._now) for cron in copy.crons or ()):
                 return copy
