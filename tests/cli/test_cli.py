@@ -18,6 +18,7 @@ from kubefolio.facts.base import NOT_RECORDED, Reading
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from kubefolio.pipeline.read import read_example, read_site
 from kubefolio.rendering.components.notice import Site
+from tests.pipeline.test_private_files import git
 from tests.rendering.single_cluster import render
 from tests.scenarios import scenario
 from tests.scenarios.moments import NOW
@@ -152,6 +153,17 @@ def test_a_snapshot_is_public_by_default(folder: Path) -> None:
     assert (folder / "private.json").stat().st_mode & 0o777 == 0o600
     assert read_snapshot(folder / "private.json").edition == "private"
     assert "snapshot.json is for public data" in run("snapshot", "--private", "--from", "repo", "snapshot.json").output
+
+
+def test_a_snapshot_is_only_to_be_pushed_once_there_is_an_upstream(folder: Path) -> None:
+    write_snapshot(scenario("healthy"), folder / "all.json")
+    git(folder, "init")
+    advice = run("snapshot", "--from", "all.json").output
+    assert "git commit" in advice
+    assert "git push" not in advice
+    git(folder, "commit --allow-empty --message=start")
+    git(folder, "init --bare remote.git", "remote add origin remote.git", "push --set-upstream origin HEAD")
+    assert "git commit && git push" in run("snapshot", "--from", "all.json").output
 
 
 def test_a_private_snapshot_is_kept_from_git_or_the_owner_is_told_how(folder: Path) -> None:
