@@ -128,7 +128,10 @@ def _judge_part(claim: Claim, taken: Measurement, reason: str) -> Verdict:
 
 
 def _mind_rounding(verdict: Verdict) -> Verdict:
-    """Return a verdict whose value, as it's shown, doesn't contradict it."""
+    """Return a verdict whose value, as it's shown, doesn't contradict it.
+
+    With a target of `<= 5 min`, 5.04 minutes is shown as "over 5 min".
+    """
     claim = verdict.claim
     taken = verdict.taken
     if verdict.outcome == "cannot-tell" or not taken or not isinstance(taken.value, int | float):

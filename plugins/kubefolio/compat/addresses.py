@@ -70,7 +70,10 @@ def give_way_to_own_metrics(places: Places, clusters: Fleet, is_owners: Callable
 
 
 def give_way_to_own_lists(places: Places, clusters: Fleet, is_owners: Callable[[str], object]) -> Places:
-    """Return the places with the reference lists in a folder where none has the address of a file of the owner's."""
+    """Return the places with the reference lists in a folder where none has the address of a file of the owner's.
+
+    The first such folder after `applications/lists/` is `applications/lists-live/`.
+    """
     roots = [f"clusters/{cluster.name}/" if cluster.name else "" for cluster in clusters]
     addresses = [f"{places.folder}{root}{places.lists}{key}/" for root in roots for key in LISTINGS]
     if not any(is_owners(path) for address in addresses for path in _list_rivals(address)):

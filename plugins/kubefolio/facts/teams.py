@@ -1,7 +1,4 @@
-"""The team that an object belongs to.
-
-As labels, `team`, `owner` and `squad` can also have a prefix.
-"""
+"""The team that an object belongs to."""
 
 from collections.abc import Mapping
 

@@ -1,7 +1,4 @@
-"""Istio: which pods are in the mesh, and where mutual TLS is required.
-
-Gateways, waypoints and pods with `excludeInboundPorts` never count as requiring mutual TLS.
-"""
+"""Istio: which pods are in the mesh, and where mutual TLS is required."""
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property

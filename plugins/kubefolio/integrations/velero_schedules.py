@@ -18,6 +18,7 @@ _VOLUME_RESOURCES = {
 }
 """The names in a resource filter that mean each kind through which Velero finds data."""
 _OWN_DISKS = re.compile("ceph|topolvm|openebs")
+"""Their CSI snapshots only count if the data is moved: by `snapshotMoveData`, or by the installation's default."""
 _NO_CLOUD = re.compile("ceph|topolvm|longhorn|linstor|nfs")
 
 # Of the installation. If that isn't in Git, it's taken to support what its schedules ask for.

@@ -2,8 +2,6 @@
 
 JMESPath returns null for a field that doesn't exist, which would count as 0. Here that's an error when the file is
 read, and if a fact is missing, so is the value.
-
-An expression's size and running time are limited.
 """
 
 import difflib

@@ -1,8 +1,5 @@
 """How fresh backups are, how often they complete, and the last restore.
 
-A backup that never began leaves no object. If runs seem to be missing, the success rate is a range whose lower end
-counts them as failed.
-
 For tools other than Velero, the longest gap reads "at most" unless collections are more frequent than backups. One
 application's gaps are only recorded once a page or a claim uses a backup measure for it.
 """

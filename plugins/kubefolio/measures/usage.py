@@ -1,7 +1,4 @@
-"""The shares of the nodes' CPU, memory and disk space that are in use.
-
-While a node is down, a target is only met if it would hold with that node at 100%.
-"""
+"""The shares of the nodes' CPU, memory and disk space that are in use."""
 
 from __future__ import annotations
 

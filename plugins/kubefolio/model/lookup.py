@@ -24,7 +24,10 @@ _OURS = re.compile(r".*-[0-9a-f]{8}")
 
 
 def index_by_name(known: Sequence[Application]) -> dict[str, list[Application]]:
-    """Return applications by each of their spellings. A full name wins over a former one, and that over a short one."""
+    """Return applications by each of their spellings. A full name wins over a former one, and that over a short one.
+
+    So if one part of a split keeps the name, the owner's notes, projects and dependencies stay with that part.
+    """
     full: dict[str, list[Application]] = {}
     former: dict[str, list[Application]] = {}
     short: dict[str, list[Application]] = {}

@@ -1,16 +1,6 @@
 """Take a sample of the platform software that Git declares, and join the samples to a bar for each component.
 
-What a bar's label means:
-
-- "Since Jan 2024": it was added in that month, and every later sample has it.
-- "Apr 2023 to Jul 2025": it last appears in July 2025, and a later, complete sample shows that it was removed.
-- "Seen Apr 2023 to Jul 2025": it may have been there for longer.
-- "Since at least Jan 2024": the months before weren't read.
-- "With gaps": one incomplete sample lacks it.
-- "First in Oct 2021": it went away and came back. The other dates are those of its latest period.
-- "Seen in Apr 2024": its latest period has only one sample.
-- "1.14 to 1.20": the software's first and last versions. After "chart", they're the chart's.
-- "now 1.20": the first version isn't known, or can't be compared.
+`rendering.portfolio.track_record` explains the labels of the bars.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""The images, charts and version of an application.
-
-A commit hash is no version: pages show it as `tag sha-4f2a1bc`, unless the application has an alias.
-"""
+"""The images, charts and version of an application."""
 
 import posixpath
 import re

@@ -1,8 +1,6 @@
 """Find what a built site loads against the Content-Security-Policy.
 
-No script runs, so what a script loads is only found for the theme's own integrations.
-
-In JavaScript, only Google Analytics, giscus and the request for a repository's stars are detected.
+No script runs, so what a script loads is only found for Google Analytics, giscus and a repository's stars.
 """
 
 from __future__ import annotations

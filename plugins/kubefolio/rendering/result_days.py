@@ -1,8 +1,8 @@
 """The last 30 days of a result, from its recorded minutes or requests, else from the builds of each day.
 
-"Perhaps missed" means that a day's value was off target, but too inexact for a verdict. Uptime, the success rate of
-requests and response time are judged for every day, and up to five minutes without data are ignored. Other measures
-must meet the target in every reading of a day. The evidence page counts the days on which the target was reached.
+Uptime, the success rate of requests and response time are judged for every day, and up to five minutes without data are
+ignored. Other measures must meet the target in every reading of a day. The evidence page counts the days on which the
+target was reached.
 """
 
 from __future__ import annotations

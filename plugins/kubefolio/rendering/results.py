@@ -1,7 +1,4 @@
-"""Tables of results as HTML: each row with today's value, its verdict and the last 30 days.
-
-Rounding never hides a failure: with a target of `<= 5 min`, 5.04 minutes is shown as "over 5 min".
-"""
+"""Tables of results as HTML: each row with today's value, its verdict and the last 30 days."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """The builder of a preview: it shows a saved page first, and builds the whole site while that one is served.
 
-If a mistake stops the build, the last good site is still served.
+A save waits for a whole build if it adds something private to a public preview, or arrives during a build.
 """
 
 from __future__ import annotations

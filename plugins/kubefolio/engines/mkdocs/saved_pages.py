@@ -1,7 +1,4 @@
-"""Render a saved page with the facts and the menu of the last build, if that's all it depends on.
-
-A save also waits for a whole build if it adds something private to a public preview, or arrives during a build.
-"""
+"""Render a saved page with the facts and the menu of the last build, if that's all it depends on."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Migrate the JSON of an older snapshot.
 
-Totals in old files don't change. A site that's built from one differs in these ways:
+A site that's built from an older snapshot differs in these ways:
 
 - 1.6.0 or earlier, if public: pages can't find an application by its private name, even with the alias key.
 - 1.4.0 or earlier: the cluster's charts are in percent, and an application's CPU is a 4-hour average.

@@ -1,8 +1,10 @@
 """The history of a cluster: its state at each collection. A line says what changed since the one before.
 
-Nothing is recorded from data that's older than the newest line. Without Argo CD or Flux, an addition is missed if it
-makes the grouping split a namespace into several applications. An application that's no longer hidden can be listed as
-added.
+Nothing is recorded from data that's older than the newest line, unless a wrong clock dated that line in the future.
+Such a line stays in the file, but the site stops showing it after the next recording.
+
+Without Argo CD or Flux, an addition is missed if it makes the grouping split a namespace into several applications. An
+application that's no longer hidden can be listed as added.
 """
 
 from __future__ import annotations

@@ -3,8 +3,6 @@
 A line only has what changed, so it must name its base. Its `id` has four characters of its own, after those of its
 base. From the first line that a recording changes, all lines get new IDs. Git then sees a conflict with whatever
 another computer has added after that line, and the `union` driver keeps those lines together with their bases.
-
-A line that a wrong clock dated in the future stays in the file. The site stops showing it after the next snapshot.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""Nodes, namespaces and custom resource definitions.
-
-GPUs are counted from NVIDIA's labels, because one shared card can be advertised as many.
-"""
+"""Nodes, namespaces and custom resource definitions."""
 
 import re
 from hashlib import sha256
@@ -128,7 +125,10 @@ def devices(capacity: Amounts | None) -> tuple[tuple[Text, int], ...]:
 
 
 def _count_gpus(labels: dict[str, str] | None) -> int:
-    """Return the number of cards by NVIDIA's labels. With the MIG strategy `single`, those count slices instead."""
+    """Return the number of cards by NVIDIA's labels. With the MIG strategy `single`, those count slices instead.
+
+    The node's capacity is of no use, because one shared card can be advertised as many.
+    """
     labels = labels or {}
     count = labels.get("nvidia.com/gpu.count", "")
     counts_slices = "-MIG-" in labels.get("nvidia.com/gpu.product", "")

@@ -1,7 +1,4 @@
-"""What should be available, and its measures.
-
-With unobserved minutes, the remaining error budget is an upper bound.
-"""
+"""What should be available, and its measures."""
 
 from collections.abc import Collection
 from dataclasses import replace

@@ -1,12 +1,11 @@
 """Backups, their failures and restores, whichever tool made them.
 
 A partly failed run counts for the volumes that it saved, with a warning unless other volumes explain its errors. A
-volume without any schedule or WAL archive is late when a daily one would be. One whose schedule names months never is.
-For several volumes, pages show the oldest date.
+schedule that names months never makes a backup late.
 
-A volume's backup isn't known in these cases:
+Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
-- The backup is older than the PVC, which may have been restored from it, or may hold new data.
+- The backup only names the PVC and is older than it. The PVC may have been restored from it, or may hold new data.
 - VolSync or Velero skipped the volume because it was empty.
 - K8up ran a backup, but left no Snapshot object for the volume.
 - Longhorn's backup target is unavailable.

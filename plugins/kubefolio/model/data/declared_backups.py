@@ -1,8 +1,7 @@
 """What Git alone says about the backups of an application.
 
-Velero's snapshots of Ceph, OpenEBS and TopoLVM only count with `snapshotMoveData`. Database dumps, partial copies and
-sidecars are listed, but cover no particular volume. The same goes for backups in a chart's values, and those of
-database operators other than CloudNativePG.
+Database dumps, partial copies and sidecars are listed, but cover no particular volume. The same goes for the backups of
+a database's chart, and those of database operators other than CloudNativePG.
 
 The labels that an unrendered chart would add aren't known, and very long scripts aren't read.
 """

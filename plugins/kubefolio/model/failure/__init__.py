@@ -9,13 +9,13 @@ Nothing moves without the control plane. A CloudNativePG database moves by promo
 software such as etcd needs a majority of its replicas. Losing the receiver of its logs, metrics or traces doesn't
 affect an application.
 
-The outcome is "can't tell" in these cases:
+Unless a pod is sure to stay down, the outcome is "can't tell" in cases such as these:
 
 - Pods compete for room or may be preempted, an autoscaler or an operator decides, or software such as Kafka may need a
   quorum.
-- A pod has several affinity terms, an affinity's namespace selector, another scheduler, resource claims, an ephemeral
-  volume, or a `hostPath` volume outside the system's folders.
+- A pod has several required pod affinity terms, an affinity's namespace selector, another scheduler, resource claims,
+  an ephemeral volume, or a `hostPath` volume outside the system's folders.
 - Longhorn's pod deletion policy wasn't read, or the failed node runs a volume's share manager.
-- The failed node or zone runs several of Ceph's OSDs, most of its monitors, or all its daemons of one kind.
+- The failed node or zone runs more of Ceph's OSDs or monitors than it can spare, or all its daemons of one kind.
 - A pod uses NFS or SMB, and a Service in the cluster offers port 2049 or 445, so it may be the file server.
 """

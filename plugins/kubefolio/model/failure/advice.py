@@ -1,8 +1,8 @@
 """Advise how to survive a node failure: simulate changes, such as a second replica, keep the best, and repeat.
 
-It tries uncordoning, Longhorn's pod deletion policy, second replicas, spreading, three control plane nodes and a larger
-node, and assumes Longhorn's default reserve of disk space. A large cluster gets fewer suggestions, and their order is
-an estimate. There are none for zones.
+It tries uncordoning, Longhorn's pod deletion policy, second replicas of pods and of Longhorn's volumes, spreading,
+three control plane nodes and a larger node. It assumes that Longhorn keeps a quarter of each disk free, as it does by
+default. A large cluster gets fewer suggestions, and their order is an estimate. There are none for zones.
 """
 
 from collections import Counter

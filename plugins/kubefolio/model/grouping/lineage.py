@@ -1,7 +1,4 @@
-"""How applications were grouped, split and merged, which redaction must know before it replaces their names.
-
-If one part of a split keeps the name, the owner's notes, projects and dependencies stay with that part.
-"""
+"""How applications were grouped, split and merged, which redaction must know before it replaces their names."""
 
 from collections.abc import Iterator
 

@@ -1,8 +1,4 @@
-"""The highest usage of the last week, which is mostly between two points of a chart.
-
-Pages say "Highest ≥" if the value is an average, or comes from one of several containers. They say "Highest point" if
-only the chart's points are known, as for disks, the history and the owner's queries.
-"""
+"""The highest usage of the last week, which is mostly between two points of a chart."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -4,7 +4,7 @@ These give the charts. They also give present values where none by pod exist: in
 list pods, and with an owner's queries.
 
 An application's CPU is a 4-hour average if pods can't be listed, or the owner replaces `workload.cpu` or
-`workload.memory`. A chart's limit is only drawn if every container has one.
+`workload.memory`.
 """
 
 from collections import defaultdict

@@ -1,8 +1,8 @@
 """Add the track record to the live facts of a site that shows it.
 
 Samples are a month apart in a young repository, and further apart in an old one. No charts are pulled for past commits.
-A branch's changes count from their merge, and uncommitted ones don't count. A pod's first build,
-`kubefolio try` and collectors read no past commits.
+A branch's changes count from their merge, and uncommitted ones don't count. A pod's first build, `kubefolio try` and
+collectors read no past commits.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""Look up the names in the `dependencies` option, before redaction replaces them.
-
-While the list of applications is incomplete or has aliases, an unknown name is skipped without a warning.
-"""
+"""Look up the names in the `dependencies` option, before redaction replaces them."""
 
 from collections.abc import Iterator, Sequence
 from itertools import product

@@ -206,7 +206,11 @@ def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
 
 
 def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window, peaks: Peaks | None) -> str:
-    """Return the words below a chart. A single point has no lowest value."""
+    """Return the words below a chart. A single point has no lowest value.
+
+    They say "Highest ≥" if the value is an average, or comes from one of several containers. They say "Highest point"
+    if only the chart's points are known, as for disks, the history and the owner's queries.
+    """
     peak = max((*peaks.points, top), key=lambda point: (point.value, window.end - point.at)) if peaks else top
     amount = format_amount(peak.value, unit)
     is_flat = (

@@ -1,4 +1,18 @@
-"""The `track_record` block: a bar for each platform component, and the words for its dates and versions."""
+"""The `track_record` block: a bar for each platform component, and the words for its dates and versions.
+
+What a bar's label means:
+
+- "Since Jan 2024": the component was added in that month, and every later sample has it.
+- "Apr 2023 to Jul 2025": it last appears in July 2025, and a later, complete sample shows that it was removed.
+- "Seen Apr 2023 to Jul 2025": it may have been there for longer.
+- "Since at least Jan 2024": the months before weren't read.
+- "with gaps": an incomplete sample lacks it, and the samples on both sides have it.
+- "(first in Oct 2021)": it came back after a complete sample, or several incomplete ones in a row, lacked it. The other
+  dates are those of its latest period.
+- "Seen in Apr 2024": its latest period is over, and has only one sample.
+- "1.14 to 1.20": these are the software's first and last versions. After "chart", they're the chart's.
+- "now 1.20": the first version isn't known, or can't be compared.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """The part of the reference lists that one edition of a site shows.
 
-Without `reference: publish`, a host that several applications share, or that needs a port, is no link. The host paths
-of DaemonSets and bare pods are folded away.
+Without `reference: publish`, a host that several applications share, or that needs a port, is no link.
 """
 
 from __future__ import annotations

@@ -6,9 +6,6 @@ A kind without objects isn't known, unless the dump's CRDs show that it isn't in
 damaged file. An empty list that names its kind, or is in a file such as `ingresses.yaml`, means that the cluster has
 none. Files such as `shop/pods.json` only cover their namespace. A dump counts as incomplete if it lacks `kube-system`,
 or only has that namespace.
-
-A folder with `.git` is a repository, unless it's a support bundle. A dump in an unknown encoding is still read, but its
-accented letters are lost.
 """
 
 import math

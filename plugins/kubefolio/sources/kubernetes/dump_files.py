@@ -35,7 +35,10 @@ _SKIPPING_IS_FASTER = 5
 
 
 def is_dump(path: Path) -> bool:
-    """Return whether a path has objects saved from a cluster, as by `kubectl get`, rather than a GitOps repository."""
+    """Return whether a path has objects saved from a cluster, as by `kubectl get`, rather than a GitOps repository.
+
+    A folder with `.git` is a repository, unless it's a support bundle.
+    """
     if not path.is_dir():  # a single file is no repository, so any Kubernetes object will do
         return _is_archive(path) or bool(API_VERSION.search(_read_beginning(path)))
     is_support_bundle = any((path / BUNDLE_OBJECTS / name).is_file() for name in ("nodes.json", "namespaces.json"))

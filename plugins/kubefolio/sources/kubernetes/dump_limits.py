@@ -3,7 +3,7 @@
 Fixed ones keep it within memory. Its time is limited by an estimate of the work, so the result is the same on every
 machine.
 
-They aim to keep reading within 1 GiB, and leave room for 10,000 applications with ten pods each, as JSON.
+The fixed limits aim at 1 GiB of memory, and leave room for 10,000 applications with ten pods each, as JSON.
 """
 
 import math

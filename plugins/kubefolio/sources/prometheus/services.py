@@ -3,10 +3,10 @@
 What a probe was once seen to watch is kept in the history. So a deleted route or tunnel doesn't erase its own outage.
 
 Failures of a host that may be public, or of a public one that the `probes` option leaves out, count as unobserved time.
-When a service becomes public, its missing pods and gateway errors of the last 31 days count too. So do up to 90 days of
-probes, if its host had no route before.
 
-A private host that becomes public counts from that moment.
+A probed private host that becomes public counts from that moment. If the host had no route before, up to 90 days of its
+probes count too. When a service without a probe becomes public, its missing pods and gateway errors of the last 31 days
+count.
 """
 
 from collections import defaultdict

@@ -1,7 +1,7 @@
 """Read the uptime of an objective: what the history has, and the rest from the server.
 
-If an owner's query uses a range, as in `rate(…[5m])`, only the minutes for which it returns nothing are unobserved. If
-its value changes more than twelve times in an hour, that hour's average is stored instead of each change.
+An owner's query with a range, as in `rate(…[30m])`, has values after its last sample. Those minutes count as observed,
+unless `gaps` finds that sample in the five minutes before the values end.
 """
 
 from collections import Counter

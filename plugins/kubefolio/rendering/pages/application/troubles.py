@@ -1,7 +1,4 @@
-"""What's worth knowing about an application's running, even while it's healthy. Its page and its row both say it.
-
-Restarts after a power cut, whose reason is `Unknown`, don't count.
-"""
+"""What's worth knowing about an application's running, even while it's healthy. Its page and its row both say it."""
 
 from __future__ import annotations
 

@@ -1,7 +1,4 @@
-"""The page of a reference list, with the rows of the whole cluster.
-
-If the owner has a page at one of the lists' addresses, the lists move to `applications/lists-live/`.
-"""
+"""The page of a reference list, with the rows of the whole cluster."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """How full each node is, from the best source that knows.
 
-Without Prometheus, percentages are rounded down, as in kubectl. `kubectl describe node` 1.34 leaves out pod-level
-resources, so its sum of requests can differ.
+`kubectl describe node` 1.34 leaves out pod-level resources, so its sum of requests can differ from ours.
 """
 
 from __future__ import annotations

@@ -1,8 +1,4 @@
-"""Find the Services that an application's manifests and Helm values name.
-
-A ConfigMap's values of over 20,000 characters aren't searched, except Helm values. Neither is anything beyond about 600
-kB of the ConfigMaps that other applications declare.
-"""
+"""Find the Services that an application's manifests and Helm values name."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -220,7 +216,10 @@ def _read_uses(section: Body, namespace: str) -> Iterator[SettingsUse]:
 
 
 def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
-    """Yield the Services and hosts named in the ConfigMaps and ExternalSecrets that pods use, wherever declared."""
+    """Yield the Services and hosts named in the ConfigMaps and ExternalSecrets that pods use, wherever declared.
+
+    The caller stops at `ASSURED_WORK`, which is about 600 kB of settings for one application.
+    """
     for use in dict.fromkeys(uses):
         holder = deployed.get((use.kind, use.namespace, use.name))
         if holder and _name_settings(holder) == use.name:

@@ -3,10 +3,13 @@
 Applications may be missing in these cases:
 
 - The repository uses a tool that isn't read, such as helmfile, Terraform or Jsonnet.
+- The repository has no Argo CD or Flux objects, but has submodules or Helm values without a chart.
 - An entry point leads to another repository, a missing path, a generator that needs a cluster, or an app-of-apps chart
   that wasn't pulled.
 - A file is invalid, fails to render or exceeds a limit. Not every field is validated.
 - A route leads to a Service that no application has, or most workloads have no entry point.
+- An environment that isn't shown may be production too, like `cloud` beside `prod-eu` and `prod-us`.
+  `sources.gitops.reader` finds this case.
 """
 
 import posixpath

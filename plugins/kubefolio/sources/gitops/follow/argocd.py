@@ -1,6 +1,6 @@
 """Render the sources of Argo CD Applications.
 
-Plugins never run. Only `${ARGOCD_…}` is filled in, and `-f` and `--set` are applied from a variable like `HELM_ARGS`.
+Plugins never run.
 """
 
 import posixpath

@@ -1,9 +1,4 @@
-"""The environments in a repository, and each application's version in them.
-
-Without a name such as `prod`, those that aren't release stages are preferred, such as `home` and `cloud`. Identical
-copies of an application without volumes are listed once. If `cloud` stands beside `prod-eu` and `prod-us`, it may be
-production too, so the list of applications counts as incomplete.
-"""
+"""The environments in a repository, and each application's version in them."""
 
 import posixpath
 import re
