@@ -221,11 +221,14 @@ def test_a_class_that_the_internet_is_known_to_reach_needs_no_question():
     assert not can_ask(cluster(ingress(), ingress(address="", place="shop/all", hosts={"*.example.org": "shop"})))
 
 
-def test_another_host_of_a_public_application_is_asked_about_at_the_same_class(capsys):
+@pytest.mark.parametrize(("word", "zone"), [("no", "network"), ("yes", "internet")])
+def test_another_host_at_an_open_class_is_asked_about_by_name(word, zone, capsys):
     admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
-    facts, _ = answer(cluster(ingress(), admin), {"class/nginx": "no"}, capsys)
+    facts, said = answer(cluster(ingress(), admin), {"these": word}, capsys)
+    assert "admin.example.com" in said
+    assert "class/nginx" not in said
     zones = {way.hosts: way.zone for each in applications(facts) for way in each.ways}
-    assert zones == {("shop.example.com",): "internet", ("admin.example.com",): "network"}
+    assert zones == {("shop.example.com",): "internet", ("admin.example.com",): zone}
 
 
 @pytest.mark.parametrize(("word", "is_stated"), [("yes", True), ("gitea.example.org", False)])

@@ -209,8 +209,13 @@ def _has_split_dns(facts: FactSet, question: _Question) -> bool:
     hosts = {host for way in others if way.through in GATEWAY_KINDS for host in way.hosts}
     if not any(hosts.intersection(way.hosts) for way in question.ways):
         return False
+    return _list_seen_open(facts).isdisjoint(map(str.lower, question.entries))
+
+
+def _list_seen_open(facts: FactSet) -> set[str]:
+    """Return the entrances and hosts that objects show to be public, whatever the owner has answered."""
     without_answers = state_exposure(facts, StatedExposure())
-    return survey_of(without_answers).open_names.isdisjoint(map(str.lower, question.entries))
+    return survey_of(without_answers).open_names
 
 
 def _keep_no(answered: FactSet, question: _Question, public: Collection[str]) -> list[str]:
@@ -332,6 +337,7 @@ def _list_every_unknown_way(facts: FactSet) -> list[Way]:
 
 def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
     """Return the paths to ask about, with the names of their applications, by their gateway's entry."""
+    seen_open = _list_seen_open(facts)
     in_question = _list_ways_to_ask(facts)
     before_routes = {step for way in in_question if way.through in GATEWAY_KINDS for step in way.hops}
     by_gateway = defaultdict[str, dict[Way, set[str]]](dict)
@@ -339,8 +345,11 @@ def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
         for way in in_question.intersection(application.ways):
             if way.through not in GATEWAY_KINDS and before_routes.intersection(way.hops):
                 continue  # a gateway's own port is settled with its routes
-            is_about_hosts = survey_of(facts).statements.is_unsorted(way.hosts) and not looks_private(way)
-            gateway = _OTHERS if is_about_hosts else _name_gateway(way)  # a yes mustn't open the gateway's other hosts
+            # A yes for the gateway would open its other hosts too, and a no would be untrue of a public application.
+            was_skipped = survey_of(facts).statements.is_unsorted(way.hosts)
+            is_reached = application.zone == "internet" and name_entry(way).lower() in seen_open
+            is_about_hosts = (was_skipped or is_reached) and not looks_private(way)
+            gateway = _OTHERS if is_about_hosts else _name_gateway(way)
             by_gateway[gateway].setdefault(way, set()).add(application.name)
     return by_gateway
 
