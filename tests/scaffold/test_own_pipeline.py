@@ -115,17 +115,41 @@ def test_a_site_with_a_private_page_is_told_what_hides_its_past_commits(follow):
     WORKFLOW.with_name("lint.yml").write_text("jobs: {a: {steps: [{uses: actions/checkout@v4}]}}\n")
     follow()
     Path("docs/keys.md").write_text("---\nprivate: true\n---\n")
-    assert {finding.file for finding in check() if "past commits" in finding.text} == {
-        WORKFLOW.as_posix(),
-        ".gitlab-ci.yml",
-        ".dockerignore",
-        "Dockerfile",
-    }
+    assert list_files_that_hide_past_commits() == {WORKFLOW.as_posix(), ".gitlab-ci.yml", ".dockerignore", "Dockerfile"}
     Path("Dockerfile").write_text(Path("Dockerfile").read_text().replace("WORKDIR", "RUN apt-get install git\nWORKDIR"))
     WORKFLOW.write_text(WORKFLOW.read_text().replace("checkout@v4", "checkout@v4\n        with: {fetch-depth: 0}"))
     append(Path(".gitlab-ci.yml"), 'variables: {GIT_DEPTH: "0"}\n')
     append(Path(".dockerignore"), "!.git\n")
     assert [finding.level for finding in check()] == ["ok"]
+
+
+def list_files_that_hide_past_commits():
+    return {finding.file for finding in check() if "past commits" in finding.text}
+
+
+@pytest.mark.parametrize("line", [".git/", "*", "**", "**/*", ".git/*", ".git/**"])
+def test_the_advised_line_brings_git_into_any_context(follow, line):
+    follow()
+    Path("docs/keys.md").write_text("---\nprivate: true\n---\n")
+    Path(".dockerignore").write_text(f"{line}\n")
+    assert ".dockerignore" in list_files_that_hide_past_commits()
+    append(Path(".dockerignore"), "!.git\n")
+    assert ".dockerignore" not in list_files_that_hide_past_commits()
+
+
+@pytest.mark.parametrize(
+    ("images", "lacks_git"),
+    [
+        ("FROM debian:13-slim", True),
+        ("ARG TAG=slim\nFROM python:${TAG}", True),
+        ("FROM nginx:alpine-slim AS server\nFROM python:3.13", False),
+    ],
+)
+def test_any_slim_image_that_can_build_the_site_needs_git(follow, images, lacks_git):
+    follow()
+    Path("docs/keys.md").write_text("---\nprivate: true\n---\n")
+    Path("Dockerfile").write_text(f"{images}\nCOPY . .\nRUN mkdocs build\n")
+    assert ("Dockerfile" in list_files_that_hide_past_commits()) == lacks_git
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from textwrap import indent
 
-from pathspec import GitIgnoreSpec
+from pathspec import GitIgnoreSpec, PathSpec, Pattern
 
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
@@ -42,7 +42,7 @@ _KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*\b{KEY}\b", re.MULTILINE)
 _KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")
 _KEY_AS_SECRET = re.compile(rf"alias-key|--secret.*{KEY}|=\W*secrets\.{KEY}")
 _ALL_COMMITS = re.compile(r"(fetch-depth|GIT_DEPTH):\W*(value:\W*)?0\b|--unshallow")
-_SLIM_PYTHON = re.compile(r"python:\S*slim")
+_SLIM_IMAGE = re.compile(r"(?<!alpine-)\bslim\b")  # nginx's alpine-slim only serves the site
 _GIT_PACKAGE = re.compile(r"(?<![.\w-])git\b")
 _WHY_COMMITS = "because only past commits tell CI that a page used to be private"
 _ALPINE = re.compile(
@@ -131,20 +131,20 @@ def _check_past_commits(builds: list[Path], repository: Repository) -> Iterator[
         if ignored.match_file(".git/HEAD"):
             text = f"add the line !.git at the end, {_WHY_COMMITS}.\nKeep .git out of the final image"
             yield Finding("warning", text, file=file.as_posix())
-        if _SLIM_PYTHON.search(code) and not _GIT_PACKAGE.search(code):
+        if _SLIM_IMAGE.search(code) and not _GIT_PACKAGE.search(code):
             text = f"install git, which a slim image lacks, {_WHY_COMMITS}"
             yield Finding("warning", text, file=dockerfile.as_posix())
 
 
-def _read_dockerignore(dockerfile: Path, repository: Repository) -> tuple[Path, GitIgnoreSpec]:
+def _read_dockerignore(dockerfile: Path, repository: Repository) -> tuple[Path, PathSpec[Pattern]]:
     """Return the file that says what a Dockerfile's context leaves out, and its patterns."""
     file = Path(f"{dockerfile}.dockerignore")
     if not file.exists():
         context = repository.root if ".." in dockerfile.parts else Path()
         file = context / ".dockerignore"
-    # Docker's patterns are like Git's, but always begin at the top folder.
+    # Docker's patterns are like Git's, but always begin at the top folder, and the last one that matches always wins.
     patterns = [re.sub(r"^(!?)(\.?/)?", r"\1/", line.strip()) for line in read_code(file).splitlines() if line.strip()]
-    return file, GitIgnoreSpec.from_lines(patterns)
+    return file, PathSpec(GitIgnoreSpec.from_lines(patterns).patterns)
 
 
 def _check_dockerignore(dockerfile: Path, settings: Settings, repository: Repository) -> Iterator[Finding]:
