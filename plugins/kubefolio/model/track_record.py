@@ -1,7 +1,4 @@
-"""Take a sample of the platform software that Git declares, and join the samples to a bar for each component.
-
-`rendering.portfolio.track_record` explains the labels of the bars.
-"""
+"""Take a sample of the platform software that Git declares, and join the samples to a bar for each component."""
 
 from __future__ import annotations
 
