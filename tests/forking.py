@@ -34,9 +34,10 @@ _PRELOADED = (
 )
 
 
-def forked(module: str) -> list[str]:
-    """Return the start of a command line that runs a module."""
-    is_other_engine = module in ("properdocs", "zensical")  # they must not find MkDocs imported
+def forked(module: str, engine: str = "mkdocs") -> list[str]:
+    """Return the start of a command line that runs a module, in a site that `engine` builds."""
+    # They must not find MkDocs imported.
+    is_other_engine = module in ("properdocs", "zensical") or engine == "properdocs"
     if sys.platform != "linux" or is_other_engine:
         return [sys.executable, "-m", module]
     return [sys.executable, "-IS", str(_CLIENT), _start_server(), module]

@@ -251,10 +251,10 @@ def test_a_preview_that_starts_without_the_cluster_has_the_last_data(tmp_path, e
     site = SmallSite(tmp_path / "notes", engine)
     for api in run_api("zebrabank", tmp_path):
         site.configure(sources=api.sources, only=["applications", "data"])
-        with serve(site.folder, "kubefolio", "serve") as preview:
+        with serve(site.folder, "kubefolio", "serve", engine=engine) as preview:
             preview.wait_for("zebrabank", "applications/")
     for options in ((), ("--public",)):
-        with serve(site.folder, "kubefolio", "serve", *options) as preview:
+        with serve(site.folder, "kubefolio", "serve", *options, engine=engine) as preview:
             preview.wait_for("is unreachable; showing data from", "applications/")
             assert ("zebrabank" in preview.read("applications/")) == (not options)
 

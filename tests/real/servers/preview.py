@@ -48,12 +48,12 @@ class Preview:
 
 
 @contextlib.contextmanager
-def serve(folder, module, *command):
+def serve(folder, module, *command, engine="mkdocs"):
     """Run a command such as `mkdocs serve` in a folder."""
     address = f"{LOOPBACK}:{free_port()}"
     terminal, keys = pty.openpty()
     with tempfile.NamedTemporaryFile() as log:
-        arguments = [*forked(module), *command, "-a", address]
+        arguments = [*forked(module, engine), *command, "-a", address]
         with subprocess.Popen(arguments, cwd=folder, stdin=keys, stdout=log, stderr=log) as server:
             try:
                 preview = Preview(folder, f"http://{address}/", Path(log.name), terminal)
