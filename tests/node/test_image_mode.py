@@ -12,7 +12,10 @@ def release(site, shop, tag):
     """Build the site's image and deploy it, as its pipeline does."""
     image = f"{site.values['image']['repository']}:{tag}"
     address = f"--build-arg=SITE_URL=https://{site.values['host']}/"
-    build_and_load(shop, site.cluster, site.folder / "site.Dockerfile", image, address)
+    key_file = site.cluster.folder / "secret-of-the-pipeline"
+    key_file.write_text(site.run("sh", "-c", 'cat "${XDG_DATA_HOME:-$HOME/.local/share}/kubefolio/alias-key"'))
+    secret = f"--secret=id=alias-key,src={key_file}"
+    build_and_load(shop, site.cluster, site.folder / "site.Dockerfile", image, address, secret)
     site.deploy(f"--set=image.tag={tag}", "--set=replicaCount=2")  # for a single node, init chooses one
     site.wait_for_rollout()
 
