@@ -231,6 +231,13 @@ def test_another_host_at_an_open_class_is_asked_about_by_name(word, zone, capsys
     assert zones == {("shop.example.com",): "internet", ("admin.example.com",): zone}
 
 
+def test_an_open_class_has_one_question_if_another_application_is_in_doubt(capsys):
+    admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
+    facts, said = answer(cluster(ingress(), admin, *expose("blog", "class/nginx")), {"class/nginx": "no"}, capsys)
+    assert said.count("Does the internet reach") == 1
+    assert facts.exposure.network == ("admin.example.com", "blog.example.org")
+
+
 @pytest.mark.parametrize(("word", "is_stated"), [("yes", True), ("gitea.example.org", False)])
 def test_a_public_host_is_no_statement_about_its_proxy(word, is_stated, capsys):
     proxy = [deployment("traefik/traefik"), balancer("traefik/traefik", HOME, ports={"websecure": 443})]

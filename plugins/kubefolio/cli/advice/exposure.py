@@ -337,21 +337,28 @@ def _list_every_unknown_way(facts: FactSet) -> list[Way]:
 
 def _group_by_gateway(facts: FactSet) -> dict[str, dict[Way, set[str]]]:
     """Return the paths to ask about, with the names of their applications, by their gateway's entry."""
-    seen_open = _list_seen_open(facts)
     in_question = _list_ways_to_ask(facts)
+    settled = _list_settled_gateways(facts, in_question)
     before_routes = {step for way in in_question if way.through in GATEWAY_KINDS for step in way.hops}
     by_gateway = defaultdict[str, dict[Way, set[str]]](dict)
     for application in _list_applications(facts):
         for way in in_question.intersection(application.ways):
             if way.through not in GATEWAY_KINDS and before_routes.intersection(way.hops):
                 continue  # a gateway's own port is settled with its routes
-            # A yes for the gateway would open its other hosts too, and a no would be untrue of a public application.
             was_skipped = survey_of(facts).statements.is_unsorted(way.hosts)
-            is_reached = application.zone == "internet" and name_entry(way).lower() in seen_open
-            is_about_hosts = (was_skipped or is_reached) and not looks_private(way)
-            gateway = _OTHERS if is_about_hosts else _name_gateway(way)
+            is_about_hosts = (was_skipped or name_entry(way).lower() in settled) and not looks_private(way)
+            gateway = _OTHERS if is_about_hosts else _name_gateway(way)  # a yes mustn't open the gateway's other hosts
             by_gateway[gateway].setdefault(way, set()).add(application.name)
     return by_gateway
+
+
+def _list_settled_gateways(facts: FactSet, in_question: set[Way]) -> set[str]:
+    """Return the open gateways where only other hosts of public applications are in doubt, so a no would be untrue."""
+    in_doubt: set[str] = set()
+    for application in _list_applications(facts):
+        if application.zone != "internet":
+            in_doubt.update(name_entry(way).lower() for way in in_question.intersection(application.ways))
+    return _list_seen_open(facts) - in_doubt
 
 
 def _name_gateway(way: Way) -> str:
