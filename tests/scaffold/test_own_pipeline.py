@@ -142,7 +142,8 @@ def test_the_advised_line_brings_git_into_any_context(follow, line):
     [
         ("FROM debian:13-slim", True),
         ("ARG TAG=slim\nFROM python:${TAG}", True),
-        ("FROM nginx:alpine-slim AS server\nFROM python:3.13", False),
+        ("FROM nginx:1.27-alpine3.21-slim AS server\nFROM python:3.13", False),
+        ("FROM node:22-slim AS css\nFROM python:3.13", False),
     ],
 )
 def test_any_slim_image_that_can_build_the_site_needs_git(follow, images, lacks_git):

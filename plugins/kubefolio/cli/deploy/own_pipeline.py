@@ -42,7 +42,7 @@ _KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*\b{KEY}\b", re.MULTILINE)
 _KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")
 _KEY_AS_SECRET = re.compile(rf"alias-key|--secret.*{KEY}|=\W*secrets\.{KEY}")
 _ALL_COMMITS = re.compile(r"(fetch-depth|GIT_DEPTH):\W*(value:\W*)?0\b|--unshallow")
-_SLIM_IMAGE = re.compile(r"(?<!alpine-)\bslim\b")  # nginx's alpine-slim only serves the site
+_SLIM_IMAGE = re.compile(r"^(?!.*(nginx|node)).*\bslim\b", re.MULTILINE)  # those two can't run MkDocs
 _GIT_PACKAGE = re.compile(r"(?<![.\w-])git\b")
 _WHY_COMMITS = "because only past commits tell CI that a page used to be private"
 _ALPINE = re.compile(
