@@ -16,7 +16,7 @@ from kubefolio.pipeline.recording.history import read_lines
 from kubefolio.pipeline.recording.public_history import choose_public_values, describe_committed, has_private_values
 
 ONLY_PRIVATE = "  # only to a private repository"
-"""Follows a command that pushes a snapshot."""
+"""Follows a command that commits or pushes a snapshot."""
 
 
 def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Finding]:

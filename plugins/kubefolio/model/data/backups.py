@@ -1,7 +1,8 @@
 """Backups, their failures and restores, whichever tool made them.
 
 A partly failed run counts for the volumes that it saved, with a warning unless other volumes explain its errors. A
-schedule that names months never makes a backup late.
+schedule that names months never makes a backup late. Without a schedule, a backup is late after three days, and with
+one that isn't known, after three months.
 
 Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
