@@ -1,10 +1,12 @@
 """Answers about the past are kept between rounds, which only ever saves time."""
 
 import os
+import re
 import subprocess
 from datetime import timedelta
 
 import pytest
+import urllib3
 from msgspec.structs import replace
 
 from kubefolio.config.settings import SourcesSettings
@@ -17,6 +19,7 @@ from kubefolio.sources.prometheus.restarts import ask_for_restarts
 from kubefolio.sources.prometheus.store import Store
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, running_front, series
+from tests.real.servers.process import wait_until
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
 from tests.real.test_charts import own, use
 from tests.real.test_peaks_and_restarts import ALWAYS, list_series, restart
@@ -58,6 +61,19 @@ def test_each_round_of_a_day_equals_a_reading_with_an_empty_cache(urls, store, e
         results = read(urls[store], tmp_path, OF_A_WEEK, age)
         assert results == read(urls[store], None, OF_A_WEEK, age)
         assert sum(bool(result.known) for result in results) > 10
+
+
+def count_connections(url):
+    """Return how many connections Prometheus has open, by its own count."""
+    metrics = urllib3.request("GET", f"{url}/metrics").data.decode()
+    counts = dict(re.findall(r'net_conntrack_listener_conn_(\w+)_total{listener_name="http"} (\d+)', metrics))
+    return int(counts["accepted"]) - int(counts["closed"])
+
+
+def test_a_reading_leaves_no_connection_open(urls):
+    before = count_connections(urls[0])
+    read(urls[0], queries=OF_A_WEEK)
+    wait_until(lambda: count_connections(urls[0]) <= before, "the reading's connections are closed", timeout_s=20)
 
 
 @pytest.mark.parametrize("hours", [4, 24])
