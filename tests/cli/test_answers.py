@@ -231,6 +231,16 @@ def test_another_host_at_an_open_class_is_asked_about_by_name(word, zone, capsys
     assert zones == {("shop.example.com",): "internet", ("admin.example.com",): zone}
 
 
+def test_an_allow_list_at_an_open_class_brings_no_question_about_the_class(capsys):
+    admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
+    allowed = {"nginx.ingress.kubernetes.io/whitelist-source-range": "198.51.100.78"}
+    blog = ingress(annotations=allowed, place="blog/blog", hosts={"blog.example.org": "blog"})
+    facts = cluster(ingress(), admin, deployment("blog/blog"), service("blog/blog"), blog)
+    _, said = answer(facts, {"these": "no"}, capsys)
+    assert "admin.example.com" in said
+    assert "class/nginx" not in said
+
+
 def test_an_open_class_has_one_question_if_another_application_is_in_doubt(capsys):
     admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
     facts, said = answer(cluster(ingress(), admin, *expose("blog", "class/nginx")), {"class/nginx": "no"}, capsys)

@@ -357,7 +357,7 @@ def _list_settled_gateways(facts: FactSet, in_question: set[Way]) -> set[str]:
     in_doubt: set[str] = set()
     for application in _list_applications(facts):
         if application.zone != "internet":
-            in_doubt.update(name_entry(way).lower() for way in in_question.intersection(application.ways))
+            in_doubt.update(_name_gateway(way).lower() for way in in_question.intersection(application.ways))
     return _list_seen_open(facts) - in_doubt
 
 
