@@ -144,9 +144,14 @@ def test_the_advised_line_brings_git_into_any_context(follow, line):
         ("ARG TAG=slim\nFROM python:${TAG}", True),
         ("FROM nginx:1.27-alpine3.21-slim AS server\nFROM python:3.13", False),
         ("FROM node:22-slim AS css\nFROM python:3.13", False),
+        ("FROM node:22-slim\nRUN apt-get install python3-pip", True),
+        ("FROM python:3.13-slim AS build-for-nginx", True),
+        ("FROM python:3.13-slim as base\nFROM base AS tools\nFROM --platform=$BUILDPLATFORM tools", True),
+        ("FROM python:3.13-slim AS base\nRUN apt-get install git\nFROM base", False),
+        ("FROM debian AS theme\nRUN apt-get install git\nFROM python:3.13-slim", True),
     ],
 )
-def test_any_slim_image_that_can_build_the_site_needs_git(follow, images, lacks_git):
+def test_a_slim_stage_that_builds_the_site_needs_git(follow, images, lacks_git):
     follow()
     Path("docs/keys.md").write_text("---\nprivate: true\n---\n")
     Path("Dockerfile").write_text(f"{images}\nCOPY . .\nRUN mkdocs build\n")

@@ -82,8 +82,23 @@ def list_own_builds(repository: Repository) -> list[Path]:
 
 
 def _builds_site(file: Path) -> bool:
-    code = read_code(file)
+    return _has_build(read_code(file))
+
+
+def _has_build(code: str) -> bool:
     return any(command.search(code) for command in (_BUILD, _DEPLOY, OUR_BUILD))
+
+
+def read_build_stages(dockerfile: Path) -> str:
+    """Return a Dockerfile's first arguments, the stages that build the site, and those that they're based on."""
+    arguments, *stages = re.split(r"(?m)^(?=FROM )", read_code(dockerfile))
+    needed = ""
+    for stage in reversed(stages):
+        name = re.match(r"(?i).* AS +(\S+)", stage)
+        is_base = name and re.search(rf"(?im)^FROM +(--\S+ +)*{re.escape(name[1])}\s", needed)
+        if is_base or _has_build(stage):
+            needed = stage + needed
+    return arguments + needed
 
 
 def runs_kubefolio(file: Path) -> bool:

@@ -30,6 +30,7 @@ from kubefolio.scaffold.own_build import (
     list_own_builds,
     list_own_files,
     locate_in_context,
+    read_build_stages,
     read_code,
 )
 from kubefolio.scaffold.packages import find_requirements
@@ -42,7 +43,7 @@ _KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*\b{KEY}\b", re.MULTILINE)
 _KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")
 _KEY_AS_SECRET = re.compile(rf"alias-key|--secret.*{KEY}|=\W*secrets\.{KEY}")
 _ALL_COMMITS = re.compile(r"(fetch-depth|GIT_DEPTH):\W*(value:\W*)?0\b|--unshallow")
-_SLIM_IMAGE = re.compile(r"^(?!.*(nginx|node)).*\bslim\b", re.MULTILINE)  # those two can't run MkDocs
+_SLIM_IMAGE = re.compile(r"\bslim\b")
 _GIT_PACKAGE = re.compile(r"(?<![.\w-])git\b")
 _WHY_COMMITS = "because only past commits tell CI that a page used to be private"
 _ALPINE = re.compile(
@@ -127,7 +128,7 @@ def _check_past_commits(builds: list[Path], repository: Repository) -> Iterator[
             yield Finding("warning", f"set the variable GIT_DEPTH to 0, {_WHY_COMMITS}", file=file.as_posix())
     for dockerfile in filter(is_dockerfile, builds):
         file, ignored = _read_dockerignore(dockerfile, repository)
-        code = read_code(dockerfile)
+        code = read_build_stages(dockerfile)
         if ignored.match_file(".git/HEAD"):
             text = f"add the line !.git at the end, {_WHY_COMMITS}.\nKeep .git out of the final image"
             yield Finding("warning", text, file=file.as_posix())
