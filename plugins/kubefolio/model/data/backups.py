@@ -1,8 +1,8 @@
 """Backups, their failures and restores, whichever tool made them.
 
 A partly failed run counts for the volumes that it saved, with a warning unless other volumes explain its errors. A
-schedule that names months never makes a backup late. Without a schedule, a backup is late after three days, and with
-one that isn't known, after three months.
+schedule that names months never makes a backup late. If none of a volume's copies has a known schedule, its backup is
+late after three days where there is no schedule, and after three months where one wasn't read.
 
 Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
