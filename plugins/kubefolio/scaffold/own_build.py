@@ -37,6 +37,7 @@ _ENDS_OF_TEXTS = (".dockerignore", ".md", ".txt")
 _SNAPSHOT = re.compile(rf"(?<![\w-])({re.escape(PUBLIC_FILE)}|{re.escape(ENCRYPTED_FILE)})\b")
 _HAS_SOURCE = re.compile(rf"{FROM}|(?i:kubeconfig)")
 _COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? |--mount=type=bind", re.MULTILINE)
+_STAGE_OR_ARGUMENT = re.compile(r"(?:FROM .* AS|ARG) +([\w.-]+)", re.IGNORECASE)
 
 
 @frozen
@@ -90,15 +91,15 @@ def _has_build(code: str) -> bool:
 
 
 def read_build_stages(dockerfile: Path) -> str:
-    """Return a Dockerfile's first arguments, the stages that build the site, and those that they're based on."""
-    arguments, *stages = re.split(r"(?m)^(?=FROM )", read_code(dockerfile))
+    """Return the stages of a Dockerfile that build the site, with the stages and arguments that they're based on."""
+    arguments, *stages = re.split(r"(?im)^ *(?=FROM )", read_code(dockerfile))
     needed = ""
-    for stage in reversed(stages):
-        name = re.match(r"(?i).* AS +(\S+)", stage)
-        is_base = name and re.search(rf"(?im)^FROM +(--\S+ +)*{re.escape(name[1])}\s", needed)
-        if is_base or _has_build(stage):
-            needed = stage + needed
-    return arguments + needed
+    for part in reversed([*arguments.splitlines(keepends=True), *stages]):
+        name = _STAGE_OR_ARGUMENT.match(part)
+        is_base = name and re.search(rf"(?im)^(FROM|ARG)\b.*[ ${{]{re.escape(name[1])}(?![\w.-])", needed)
+        if is_base or _has_build(part):
+            needed = part + needed
+    return needed
 
 
 def runs_kubefolio(file: Path) -> bool:
