@@ -236,9 +236,9 @@ def test_an_allow_list_at_an_open_class_brings_no_question_about_the_class(capsy
     allowed = {"nginx.ingress.kubernetes.io/whitelist-source-range": "198.51.100.78"}
     blog = ingress(annotations=allowed, place="blog/blog", hosts={"blog.example.org": "blog"})
     facts = cluster(ingress(), admin, deployment("blog/blog"), service("blog/blog"), blog)
-    _, said = answer(facts, {"these": "no"}, capsys)
-    assert "admin.example.com" in said
+    facts, said = answer(facts, {"these": "no"}, capsys)
     assert "class/nginx" not in said
+    assert "admin.example.com" in facts.exposure.network
 
 
 def test_an_open_class_has_one_question_if_another_application_is_in_doubt(capsys):
