@@ -37,7 +37,8 @@ _ENDS_OF_TEXTS = (".dockerignore", ".md", ".txt")
 _SNAPSHOT = re.compile(rf"(?<![\w-])({re.escape(PUBLIC_FILE)}|{re.escape(ENCRYPTED_FILE)})\b")
 _HAS_SOURCE = re.compile(rf"{FROM}|(?i:kubeconfig)")
 _COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? |--mount=type=bind", re.MULTILINE)
-_STAGE_OR_ARGUMENT = re.compile(r"(?:FROM .* AS|ARG) +([\w.-]+)", re.IGNORECASE)
+_STAGE_START = re.compile(r"(?im)^(?=FROM(?: +--\S+)* +\S+(?: +AS +\S+)? *$)")
+_STAGE_NAME = re.compile(r"(?i)FROM .* AS +(\S+)")
 
 
 @frozen
@@ -92,13 +93,17 @@ def _has_build(code: str) -> bool:
 
 def read_build_stages(dockerfile: Path) -> str:
     """Return the stages of a Dockerfile that build the site, with the stages and arguments that they're based on."""
-    arguments, *stages = re.split(r"(?im)^ *(?=FROM )", read_code(dockerfile))
+    unindented = re.sub(r"(?m)^[ \t]+", "", read_code(dockerfile))
+    arguments, *stages = _STAGE_START.split(unindented.replace("\\\n", " "))
     needed = ""
-    for part in reversed([*arguments.splitlines(keepends=True), *stages]):
-        name = _STAGE_OR_ARGUMENT.match(part)
-        is_base = name and re.search(rf"(?im)^(FROM|ARG)\b.*[ ${{]{re.escape(name[1])}(?![\w.-])", needed)
-        if is_base or _has_build(part):
-            needed = part + needed
+    for stage in reversed(stages):
+        name = _STAGE_NAME.match(stage)
+        is_base = name and re.search(rf"(?im)^FROM( +--\S+)* +{re.escape(name[1])}\s", needed)
+        if is_base or _has_build(stage):
+            needed = stage + needed
+    for argument, value in reversed(re.findall(r"(\w+)=(\S+)", arguments)):
+        if re.search(rf"\$\{{?{argument}\b", needed):
+            needed = f"ARG {argument}={value}\n{needed}"
     return needed
 
 
