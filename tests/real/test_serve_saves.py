@@ -415,7 +415,8 @@ def test_a_browser_shows_a_saved_sentence_in_the_demo_before_the_build(tmp_path,
         (tmp_path / name).write_text((ROOT / name).read_text("utf-8").replace("hooks:", "hooks:\n  - hold.py"), "utf-8")
     (tmp_path / "hold.py").write_text(HOOK)
     text = (tmp_path / "docs/projects/homelab.md").read_text("utf-8")
-    with serve(tmp_path, *command.split()) as preview, browser.page() as page:
+    engine = command.partition("--engine=")[2] or "mkdocs"
+    with serve(tmp_path, *command.split(), engine=engine) as preview, browser.page() as page:
         page.goto(f"{preview.url}projects/homelab/")
         with holding_builds(preview):
             save(preview, "projects/homelab.md", f"{text}\nThe rack got a new fan.\n")
