@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from benchmarks.building import HUGE, LARGE, hold_building, measure_building
+from benchmarks.building import HUGE, LARGE, hold_building, list_page_sizes, measure_building, measure_growth
 from benchmarks.charts import measure_charts
 from benchmarks.collecting import hold_cluster, install, measure_cluster, measure_repository
 from benchmarks.costs import Rounds
@@ -49,8 +49,6 @@ class Plan:
 
     def rounds_at(self, size: int) -> int:
         """Return how often a command is repeated with this many applications."""
-        if size >= HUGE:
-            return 1
         return self.rounds.long if size >= LARGE else self.rounds.short
 
 
@@ -62,12 +60,12 @@ def _measure_earlier(edition: str, report: Report, folder: Path, plan: Plan) -> 
 
 
 def _measure_namespaces(report: Report, folder: Path, plan: Plan) -> None:
-    size = min(max(plan.sizes), LARGE)
+    size = max(plan.sizes)
     measure_namespaces(report, size, folder, plan.rounds_at(size))
 
 
 def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
-    size = min(max(plan.sizes), LARGE)
+    size = max(plan.sizes)
     program = install(_new(folder, "installed"))
     costs = measure_cluster(report, program, size, _new(folder, "cluster"), plan.rounds_at(size))
     if size == LARGE:
@@ -87,9 +85,11 @@ def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
         built[size] = measure_building(report, size, _new(folder, f"site-{size}"), plan.rounds_at(size))
     hold_building(report, built)
     if LARGE in built:
+        built[HUGE] = measure_growth(report, built[LARGE], HUGE, _new(folder, f"site-{HUGE}"))
         measure_visits(report, built[min(built)], built[LARGE])
         measure_filter(report, built[LARGE])
         measure_serving(report, built[LARGE])
+    report.hold(*list_page_sizes(built))
 
 
 PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
@@ -127,7 +127,7 @@ def main() -> None:
     if options.quick:
         plan = Plan((30, 100), Rounds(close=1, short=1, long=1), against, is_quick=True)
     else:
-        plan = Plan((30, 100, LARGE, HUGE), Rounds(), against)
+        plan = Plan((30, 100, LARGE), Rounds(), against)
     report = Report()
     for part in parts:
         began = time.monotonic()

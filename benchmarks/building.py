@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import gzip
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 from functools import partial
 from pathlib import Path
-from statistics import median
+from statistics import fmean, median
 
 import yaml
 
@@ -50,28 +50,55 @@ class Built:
 
 
 def measure_building(report: Report, applications: int, folder: Path, rounds: int) -> Built:
-    """Measure the builds of a cluster of this size, in alternating rounds. The largest is only built by kubefolio."""
+    """Measure the builds of a cluster of this size, in alternating rounds."""
     ours = create_site(applications, folder)
     env = environment_of(folder)
     build: list[str | Path] = [BIN / "kubefolio", "build"]
     commands: dict[str, Callable[[], Cost]] = {OURS: partial(measure, build, ours, env)}
-    if applications < HUGE:
-        commands[OURS]()  # fills the cache
-        plain = _create_plain_site(ours, folder)
-        commands[PLAIN] = partial(measure, [BIN / "mkdocs", "build", "--quiet"], plain, env)
-        if applications in _UNCACHED_AIMS:
-            commands[UNCACHED] = lambda: measure(build, ours, without_cache(folder))
-        commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
+    commands[OURS]()  # fills the cache
+    plain = _create_plain_site(ours, folder)
+    commands[PLAIN] = partial(measure, [BIN / "mkdocs", "build", "--quiet"], plain, env)
+    if applications in _UNCACHED_AIMS:
+        commands[UNCACHED] = lambda: measure(build, ours, without_cache(folder))
+    commands[ZENSICAL] = partial(measure, [BIN / "zensical", "build", "--clean"], plain, env)
     if applications == LARGE:
         commands[CHECK] = partial(measure, [BIN / "kubefolio", "check"], ours, env)
     costs = dict(zip(commands, alternate(list(commands.values()), rounds), strict=True))
-    rows = [(name, cost, None if name == PLAIN else costs.get(PLAIN)) for name, cost in costs.items()]
+    rows = [(name, cost, None if name == PLAIN else costs[PLAIN]) for name, cost in costs.items()]
     report.table(f"Building, {applications} applications", rows)
     if applications == LARGE:
         with_us, without = share_core([commands[OURS], commands[PLAIN]], rounds)
         what = f"Build {LARGE:,} applications: CPU, against plain MkDocs"
         report.hold(share(what, 100, with_us.cpu_s, without.cpu_s, is_goal=True))
     return Built(applications, costs, folder)
+
+
+def measure_growth(report: Report, smaller: Built, applications: int, folder: Path) -> Built:
+    """Build a larger site once, and add its targets. Its cost may only grow as fast as the cluster.
+
+    The smaller site is built again and again on the same core, so that whatever slows the machine hits both alike.
+    """
+    build: list[str | Path] = [BIN / "kubefolio", "build"]
+    factor = applications // smaller.applications
+
+    def repeat_smaller() -> Cost:
+        runs = [astuple(measure(build, smaller.site.parent, environment_of(smaller.folder))) for _ in range(factor)]
+        return Cost(*map(fmean, zip(*runs, strict=True)))
+
+    build_larger = partial(measure, build, create_site(applications, folder), environment_of(folder))
+    larger, beside = share_core([build_larger, repeat_smaller], rounds=1)
+    rows = [(OURS, larger, beside), (f"The same with {smaller.applications:,}, on average", beside, None)]
+    report.table(f"Building, {applications} applications, on a shared core", rows)
+
+    what = f"Build {applications:,} applications"
+    against = f"against our {smaller.applications:,}"
+    report.add_cost(f"{what}: CPU", larger.cpu_s, "s")
+    report.add_cost(f"{what}: memory", larger.memory_mb, "MB")
+    report.hold(
+        share(f"{what}: CPU, {against}", 100 * factor, larger.cpu_s, beside.cpu_s),
+        share(f"{what}: memory, {against}", 100 * factor, larger.memory_mb, beside.memory_mb),
+    )
+    return Built(applications, {OURS: larger}, folder)
 
 
 def _create_plain_site(ours: Path, folder: Path) -> Path:
@@ -84,7 +111,6 @@ def _create_plain_site(ours: Path, folder: Path) -> Path:
 
 def hold_building(report: Report, built: dict[int, Built]) -> None:
     """Add the targets of those sizes that were measured."""
-    report.hold(*_list_page_sizes(built))
     for size, measured in built.items():
         if size in _TIME_AIMS:
             report.compare(*_compare_times(measured))
@@ -101,15 +127,6 @@ def hold_building(report: Report, built: dict[int, Built]) -> None:
         Line("CPU for each further application", None, further_ms, "ms"),
         share("`check`, compared with `build`: time", 50, costs[CHECK].wall_s, ours.wall_s, is_goal=True),
     )
-    if HUGE in built:
-        huge = built[HUGE].costs[OURS]
-        what = f"Build {HUGE:,} applications"
-        report.add_cost(f"{what}: CPU", huge.cpu_s, "s")
-        report.add_cost(f"{what}: memory", huge.memory_mb, "MB")
-        report.hold(
-            share(f"{what}: CPU, against our {LARGE:,}", 1000, huge.cpu_s, ours.cpu_s),
-            share(f"{what}: memory, against our {LARGE:,}", 1000, huge.memory_mb, ours.memory_mb),
-        )
 
 
 def _compare_times(built: Built) -> Iterator[Comparison]:
@@ -124,7 +141,8 @@ def _compare_times(built: Built) -> Iterator[Comparison]:
         yield Comparison(f"{what} without a cache: time", "plain MkDocs", aim, uncached.wall_s, plain_s, is_goal=True)
 
 
-def _list_page_sizes(built: dict[int, Built]) -> list[Line]:
+def list_page_sizes(built: dict[int, Built]) -> list[Line]:
+    """Return the targets for the sizes of pages."""
     largest_kb = 0.0
     for size in built.values():
         pages = set(size.site.rglob("*.html")) - {size.site / "applications/index.html"}
