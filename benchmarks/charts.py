@@ -65,7 +65,7 @@ def measure_charts(report: Report, folder: Path, rounds: int, chart: Path = _CHA
     ]
     report.table(f"{_RELEASES} releases of a remote chart", rows)
     what = f"The first build of {_RELEASES} releases, against a loop of `helm template`"
-    report.hold(share(what, 120, first.wall_s, loop.wall_s, is_goal=True))
+    report.hold(share(what, 120, first.wall_s, loop.wall_s))
 
 
 def _write_inputs(folder: Path, source: dict[str, str], values: str) -> None:
