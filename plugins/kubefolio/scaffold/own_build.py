@@ -39,6 +39,8 @@ _HAS_SOURCE = re.compile(rf"{FROM}|(?i:kubeconfig)")
 _COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? |--mount=type=bind", re.MULTILINE)
 _STAGE_START = re.compile(r"(?im)^(?=FROM(?: +--\S+)* +\S+(?: +AS +\S+)? *$)")
 _STAGE_NAME = re.compile(r"(?i)FROM .* AS +(\S+)")
+_ARGUMENT = re.compile(r"""(\w+)=("[^"]*"|'[^']*'|\S+)""")
+_USE_OF_ARGUMENT = re.compile(r"\$\{?(?P<name>\w+)(?::-(?P<fallback>[^}]*))?\}?")
 
 
 @frozen
@@ -92,19 +94,29 @@ def _has_build(code: str) -> bool:
 
 
 def read_build_stages(dockerfile: Path) -> str:
-    """Return the stages of a Dockerfile that build the site, with the stages and arguments that they're based on."""
-    unindented = re.sub(r"(?m)^[ \t]+", "", read_code(dockerfile))
-    arguments, *stages = _STAGE_START.split(unindented.replace("\\\n", " "))
+    """Return the stages of a Dockerfile that build the site, with the stages that they're based on."""
     needed = ""
-    for stage in reversed(stages):
+    for stage in reversed(_list_stages(dockerfile)):
         name = _STAGE_NAME.match(stage)
         is_base = name and re.search(rf"(?im)^FROM( +--\S+)* +{re.escape(name[1])}\s", needed)
         if is_base or _has_build(stage):
             needed = stage + needed
-    for argument, value in reversed(re.findall(r"(\w+)=(\S+)", arguments)):
-        if re.search(rf"\$\{{?{argument}\b", needed):
-            needed = f"ARG {argument}={value}\n{needed}"
     return needed
+
+
+def _list_stages(dockerfile: Path) -> list[str]:
+    """Return the stages of a Dockerfile, with the defaults of its global arguments filled in."""
+    code = read_code(dockerfile).replace("\t", " ")
+    unindented = re.sub(r"(?m)^ +", "", code)
+    arguments, *stages = _STAGE_START.split(unindented.replace("\\\n", " "))
+    defaults: dict[str, str] = {}
+
+    def fill(text: str) -> str:
+        return _USE_OF_ARGUMENT.sub(lambda use: defaults.get(use["name"]) or use["fallback"] or use[0], text)
+
+    for name, value in _ARGUMENT.findall(arguments):
+        defaults[name] = fill(value.strip("\"'"))
+    return [fill(stage) for stage in stages]
 
 
 def runs_kubefolio(file: Path) -> bool:
