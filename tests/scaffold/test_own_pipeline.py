@@ -176,6 +176,7 @@ def test_a_slim_stage_that_builds_the_site_needs_git(follow, images, lacks_git):
         ("run: make image", "push", "found no step that passes the key"),
         (f"run: docker build --build-arg {KEY} .", "push", "into the image"),
         (f"with:\n      build-args: |\n        A=b\n        K={SECRET}", "push", "into the image"),
+        (f"run: |\n      docker build - <<EOF\n      FROM a\n      ARG {KEY}\n      EOF", "push", "into the image"),
         (f"run: echo {SECRET}", "pull_request_target", "can give a fork"),
     ],
 )
@@ -183,6 +184,37 @@ def test_a_key_that_is_not_passed_or_is_given_away_is_named(follow, step, on, pr
     follow()
     write_steps(step, on)
     assert problem in str(check())
+
+
+@pytest.mark.parametrize(
+    ("instructions", "line"),
+    [
+        (f"ARG {KEY}", 2),
+        (f"  arg\t{KEY}", 2),
+        (f"ENV A=b \\\n    {KEY}=c", 3),
+        (f"ENV A=b \\ \n    # for aliases\n\n    {KEY}=c", 5),
+        (f"RUN cat <<EOF\nA\nEOF\nENV {KEY}=c\nRUN cat <<EOF\nB\nEOF", 5),
+        (f"ENV {KEY}_FILE=/run/secrets/{KEY}", None),
+        (f"{MOUNT} bash << END-SH\nenv {KEY}=$(cat /run/secrets/alias-key) true\nEND-SH", None),
+        (f"ENV A=b\n{MOUNT} \\\n    env {KEY}=$(cat /run/secrets/alias-key) true", None),
+        (f"{MOUNT} <<'EOF'\nenv {KEY}=$(cat /run/secrets/alias-key) true\nEOF", None),
+    ],
+)
+def test_a_key_in_the_image_is_found_however_the_instruction_is_written(instructions, line):
+    Path("Dockerfile").write_text(f"FROM python:3.13\n{instructions}\nCOPY . .\nRUN mkdocs build\n")
+    lines = [finding.line for finding in check() if "into the image" in finding.text]
+    assert lines == ([line] if line else [])
+
+
+def test_a_pipeline_may_pass_the_key_with_the_program_env():
+    write_steps(f"run: |\n      env {KEY}={SECRET} kubefolio build")
+    assert "into the image" not in str(check())
+
+
+@pytest.mark.parametrize("start", ["FROM", " from", "FROM --platform=linux/amd64 \\\n "])
+def test_a_build_on_alpine_gets_a_warning(start):
+    Path("Dockerfile").write_text(f"{start} python:3.13-alpine\nRUN mkdocs build\n")
+    assert "is Alpine" in str(check())
 
 
 @pytest.mark.slow

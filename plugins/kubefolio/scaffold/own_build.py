@@ -37,7 +37,11 @@ _ENDS_OF_TEXTS = (".dockerignore", ".md", ".txt")
 _SNAPSHOT = re.compile(rf"(?<![\w-])({re.escape(PUBLIC_FILE)}|{re.escape(ENCRYPTED_FILE)})\b")
 _HAS_SOURCE = re.compile(rf"{FROM}|(?i:kubeconfig)")
 _COPIES_ALL = re.compile(r"^(COPY|ADD) +(--\S+ +)*\./? |--mount=type=bind", re.MULTILINE)
-_STAGE_START = re.compile(r"(?im)^(?=FROM(?: +--\S+)* +\S+(?: +AS +\S+)? *$)")
+_BACKSLASH = r"\\ *\n\s*"
+_HERE_DOCUMENT = r"""<<-? *["']?(?P<end>[\w.-]+)(?s:.*?)\n *(?P=end)$"""
+_CONTINUATION = re.compile(f"{_BACKSLASH}|{_HERE_DOCUMENT}", re.MULTILINE)
+_KEYWORD = re.compile(r"(?m)^ *[A-Za-z]+ ")
+_STAGE_START = re.compile(r"(?im)^ *(?=FROM(?: +--\S+)* +\S+(?: +AS +\S+)? *$)")
 _STAGE_NAME = re.compile(r"(?i)FROM .* AS +(\S+)")
 _ARGUMENT = re.compile(r"""(\w+)=("[^"]*"|'[^']*'|\S+)""")
 _USE_OF_ARGUMENT = re.compile(r"\$\{?(?P<name>\w+)(?::-(?P<fallback>[^}]*))?\}?")
@@ -65,6 +69,13 @@ def locate_in_context(path: str, dockerfile: Path, repository: Repository) -> st
 def read_code(file: Path) -> str:
     """Return a file's text with empty lines in place of comments, and of the names of steps."""
     return "\n".join("" if _NO_COMMAND.match(line) else line for line in read_if_there(file).splitlines())
+
+
+def read_instructions(dockerfile: Path) -> str:
+    """Return a Dockerfile with one line for each instruction, and keywords in capitals. Positions are `read_code`'s."""
+    code = read_code(dockerfile).replace("\t", " ")
+    joined = _CONTINUATION.sub(lambda lines: re.sub(r"[\\\n]", " ", lines[0]), code)
+    return _KEYWORD.sub(lambda keyword: keyword[0].upper(), joined)
 
 
 def list_own_files(repository: Repository) -> list[Path]:
@@ -106,9 +117,7 @@ def read_build_stages(dockerfile: Path) -> str:
 
 def _list_stages(dockerfile: Path) -> list[str]:
     """Return the stages of a Dockerfile, with the defaults of its global arguments filled in."""
-    code = read_code(dockerfile).replace("\t", " ")
-    unindented = re.sub(r"(?m)^ +", "", code)
-    arguments, *stages = _STAGE_START.split(unindented.replace("\\\n", " "))
+    arguments, *stages = _STAGE_START.split(read_instructions(dockerfile))
     defaults: dict[str, str] = {}
 
     def fill(text: str) -> str:

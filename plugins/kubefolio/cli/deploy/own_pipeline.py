@@ -32,6 +32,7 @@ from kubefolio.scaffold.own_build import (
     locate_in_context,
     read_build_stages,
     read_code,
+    read_instructions,
 )
 from kubefolio.scaffold.packages import find_requirements
 from kubefolio.scaffold.pipelines import list_snapshots, name_build, needs_key
@@ -39,16 +40,14 @@ from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository, find_repository
 from kubefolio.scaffold.vendor import list_wheels
 
-_KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*\b{KEY}\b", re.MULTILINE)
+_KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*(?<![\w/]){KEY}\b", re.MULTILINE)
 _KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")
 _KEY_AS_SECRET = re.compile(rf"alias-key|--secret.*{KEY}|=\W*secrets\.{KEY}")
 _ALL_COMMITS = re.compile(r"(fetch-depth|GIT_DEPTH):\W*(value:\W*)?0\b|--unshallow")
 _SLIM_IMAGE = re.compile(r"\bslim\b")
 _GIT_PACKAGE = re.compile(r"(?<![.\w-])git\b")
 _WHY_COMMITS = "because only past commits tell CI that a page used to be private"
-_ALPINE = re.compile(
-    r"^(FROM|\s*image:) .*(python:\S*alpine|squidfunk/mkdocs-material|zensical/zensical)", re.MULTILINE
-)
+_ALPINE = re.compile(r"^ *(FROM|image:) .*(python:\S*alpine|squidfunk/mkdocs-material|zensical/zensical)", re.MULTILINE)
 
 
 def check_own_pipeline(settings: Settings) -> Iterator[Finding]:
@@ -90,12 +89,13 @@ def _find_mistakes(file: Path, *, builds_site: bool) -> Iterator[Finding]:
     """Yield what would give the key away, or keep kubefolio from being installed."""
     code = read_code(file)
     name = file.as_posix()
-    if match := _KEY_IN_IMAGE.search(code) or _KEY_AS_ARGUMENT.search(code):
+    instructions = read_instructions(file) if is_dockerfile(file) else code
+    if match := _KEY_IN_IMAGE.search(instructions) or _KEY_AS_ARGUMENT.search(code):
         text = "puts the alias key into the image or its provenance. Remove this, and only mount the key as a secret"
         yield Finding("error", text, file=name, line=line_at(code, match.end()))
     if "pull_request_target" in code and KEY in code:
         yield Finding("error", "pull_request_target can give a fork your alias key. Use pull_request", file=name)
-    if builds_site and (match := _ALPINE.search(code)):
+    if builds_site and (match := _ALPINE.search(instructions)):
         text = "this image is Alpine, for which kubefolio lacks wheels. Build the site in python:3.13-slim"
         yield Finding("warning", text, file=name, line=line_at(code, match.end()))
 
