@@ -28,7 +28,7 @@ APPLICATIONS = 1000
 FEW = 30
 AIM_PERCENT = 10
 _INTERVAL_S = 1800
-"""At 30 s, a week of so many applications would be a billion samples."""
+"""cAdvisor is scraped three times as often. At 30 s, a week of so many applications would be a billion samples."""
 
 
 class _Reading(NamedTuple):
