@@ -3,18 +3,24 @@
 from itertools import product
 
 import pytest
+import yaml
 from msgspec.structs import asdict, replace
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.rules import judge_names
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import in_repository
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.review import list_groups, make_decisions
 from tests.model.manifests import deployment, thing
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
+from tests.model.reach.test_git import read
 from tests.privacy import KEY, public, redactor
 from tests.scenarios.objects import found
+from tests.sources.gitops.conftest import write
 
 ALIAS_OF = redactor().names.alias_of
 FACTS = cluster(
@@ -280,3 +286,19 @@ def test_a_refusal_ends_an_entry_with_capital_letters(entry, name):
     facts = cluster(thing("v1", "Namespace", "/monitoring"), thing("v1", "Node", "/two"), route)
     decisions = review({name: "alias"}, facts, software="alias", names=Choice((entry,)))
     assert entry not in decisions.names.publish
+
+
+def test_a_namespace_needs_a_review_even_if_git_has_no_object_for_it(tmp_path):
+    facts = read(write(tmp_path / "infra", {"plex/app.yaml": yaml.safe_dump(deployment("zorg/plex", "plex:1"))}))
+    assert redactor(facts).names.list_undecided() == ("zorg",)
+    assert "zorg" not in repr(public(facts, objects="publish"))
+    assert "zorg" in repr(public(facts, **asdict(review({"zorg": "publish"}, facts))))
+
+
+@pytest.mark.parametrize("is_snapshot", [False, True])
+def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
+    facts = cluster(deployment("default/zorg", "plexinc/pms-docker:1"))  # beside the undecided "shop"
+    chosen = Choice(hide=("zorg",))
+    source = public(facts, names=chosen) if is_snapshot else facts
+    (problem,) = judge_names(Edition((Cluster("", source),), names=redactor(source, names=chosen).names))
+    assert "private (1)" in problem.text

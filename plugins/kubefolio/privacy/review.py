@@ -83,13 +83,16 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
 
 
 def drop_derived(group: Group, names: Names, shown: Collection[FactSet]) -> Group:
-    """Return a group without the aliases that no review asks about, such as a snapshot's for `name-7dk2m9q-db`."""
-    if group.kind != "names" or not shown or any(facts.withheld is None for facts in shown):
-        return group
+    """Return a group without the aliases that no review asks about."""
+    return replace(group, new=select_asked(group.new, names, shown)) if group.kind == "names" else group
+
+
+def select_asked(undecided: Iterable[str], names: Names, shown: Collection[FactSet]) -> frozenset[str]:
+    """Return the names that a review asks about. A snapshot has more aliases, such as that for `name-7dk2m9q-db`."""
+    if not shown or any(facts.withheld is None for facts in shown):
+        return frozenset(undecided)
     asked = {alias for facts in shown for alias in facts.withheld or ()}
-    return replace(
-        group, new=frozenset(name for name in group.new if not ALIAS.search(name) or names.alias_of(name) in asked)
-    )
+    return frozenset(name for name in undecided if not ALIAS.search(name) or names.alias_of(name) in asked)
 
 
 def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Names) -> Iterator[Group]:
