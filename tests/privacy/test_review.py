@@ -295,6 +295,13 @@ def test_a_namespace_needs_a_review_even_if_git_has_no_object_for_it(tmp_path):
     assert "zorg" in repr(public(facts, **asdict(review({"zorg": "publish"}, facts))))
 
 
+def test_software_stays_hidden_if_such_a_namespace_has_its_name(tmp_path):
+    manifests = {"zorg": deployment("media/zorg", "jellyfin/jellyfin:10"), "quux": deployment("jellyfin/quux")}
+    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    names = redactor(facts, names=Choice(hide=("jellyfin",))).names
+    assert names.hides("zorg")
+
+
 @pytest.mark.parametrize("is_snapshot", [False, True])
 def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     facts = cluster(deployment("default/zorg", "plexinc/pms-docker:1"))  # beside the undecided "shop"
