@@ -288,18 +288,29 @@ def test_a_refusal_ends_an_entry_with_capital_letters(entry, name):
     assert entry not in decisions.names.publish
 
 
-def test_a_namespace_needs_a_review_even_if_git_has_no_object_for_it(tmp_path):
+def test_a_namespace_that_is_only_known_from_git_needs_a_review(tmp_path):
     facts = read(write(tmp_path / "infra", {"plex/app.yaml": yaml.safe_dump(deployment("zorg/plex", "plex:1"))}))
     assert redactor(facts).names.list_undecided() == ("zorg",)
     assert "zorg" not in repr(public(facts, objects="publish"))
     assert "zorg" in repr(public(facts, **asdict(review({"zorg": "publish"}, facts))))
 
 
-def test_software_stays_hidden_if_such_a_namespace_has_its_name(tmp_path):
-    manifests = {"zorg": deployment("media/zorg", "jellyfin/jellyfin:10"), "quux": deployment("jellyfin/quux")}
+@pytest.mark.parametrize("objects", ["alias", "publish"])
+@pytest.mark.parametrize(("hidden", "namespace"), [("jellyfin", "jellyfin"), ("zorg", "zorg-media")])
+def test_such_a_namespace_brings_no_hidden_application_back(hidden, namespace, objects, tmp_path):
+    manifests = {"zorg": deployment("media/zorg", "jellyfin/jellyfin:10"), "plex": deployment(f"{namespace}/plex")}
     facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
-    names = redactor(facts, names=Choice(hide=("jellyfin",))).names
+    names = redactor(facts, names=Choice(hide=(hidden,)), objects=objects).names
     assert names.hides("zorg")
+    assert names.hides(namespace)
+
+
+def test_such_a_namespace_can_be_hidden_if_it_is_named_after_a_private_application(tmp_path):
+    manifests = {"zorg": deployment("media/zorg"), "plex": deployment("zorg-db/plex")}
+    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    names = redactor(facts, names=Choice(hide=("zorg-db",))).names
+    assert names.hides("zorg-db")
+    assert not names.hides("zorg")
 
 
 @pytest.mark.parametrize("is_snapshot", [False, True])
