@@ -313,6 +313,13 @@ def test_such_a_namespace_can_be_hidden_if_it_is_named_after_a_private_applicati
     assert not names.hides("zorg")
 
 
+def test_such_a_namespace_keeps_its_alias_if_a_word_of_it_is_a_hidden_namespace(tmp_path):
+    manifests = {"plex": deployment("web/plex"), "redis": deployment("zorg-web/redis")}
+    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    shown = public(facts, names=Choice(alias=("zorg-web",), hide=("web",)), objects="publish")
+    assert "zorg" not in repr(shown)
+
+
 @pytest.mark.parametrize("is_snapshot", [False, True])
 def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     facts = cluster(deployment("default/zorg", "plexinc/pms-docker:1"))  # beside the undecided "shop"
