@@ -288,36 +288,60 @@ def test_a_refusal_ends_an_entry_with_capital_letters(entry, name):
     assert entry not in decisions.names.publish
 
 
+def read_from_git(tmp_path, *manifests):
+    """Return the facts of a repository with a folder for each of these objects, and without any Namespace."""
+    files = {f"{manifest['metadata']['name']}/app.yaml": yaml.safe_dump(manifest) for manifest in manifests}
+    return read(write(tmp_path / "infra", files))
+
+
 def test_a_namespace_that_is_only_known_from_git_needs_a_review(tmp_path):
-    facts = read(write(tmp_path / "infra", {"plex/app.yaml": yaml.safe_dump(deployment("zorg/plex", "plex:1"))}))
+    facts = read_from_git(tmp_path, deployment("zorg/plex", "plex:1"))
     assert redactor(facts).names.list_undecided() == ("zorg",)
     assert "zorg" not in repr(public(facts, objects="publish"))
     assert "zorg" in repr(public(facts, **asdict(review({"zorg": "publish"}, facts))))
 
 
+def test_such_a_namespace_needs_a_review_if_it_adds_a_name_to_that_of_an_application(tmp_path):
+    facts = read_from_git(tmp_path, deployment("zorg-db/zorg"), deployment("zorg-quux/plex"))
+    assert redactor(facts, names=Choice(("zorg",))).names.list_undecided() == ("zorg-quux",)
+
+
+@pytest.mark.parametrize("answer", ["alias", "hide"])
+def test_a_pattern_keeps_such_a_namespace_private_although_another_publishes_it(answer, tmp_path):
+    facts = read_from_git(tmp_path, deployment("team-zorg/plex"), deployment("team-client-acme/jellyfin"))
+    shown = repr(public(facts, names=Choice(("team-*", "jellyfin"), **{answer: ("team-client-*",)})))
+    assert "team-zorg" in shown
+    assert "acme" not in shown
+
+
 @pytest.mark.parametrize("objects", ["alias", "publish"])
 @pytest.mark.parametrize(("hidden", "namespace"), [("jellyfin", "jellyfin"), ("zorg", "zorg-media")])
 def test_such_a_namespace_brings_no_hidden_application_back(hidden, namespace, objects, tmp_path):
-    manifests = {"zorg": deployment("media/zorg", "jellyfin/jellyfin:10"), "plex": deployment(f"{namespace}/plex")}
-    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    facts = read_from_git(tmp_path, deployment("media/zorg", "jellyfin/jellyfin:10"), deployment(f"{namespace}/plex"))
     names = redactor(facts, names=Choice(hide=(hidden,)), objects=objects).names
     assert names.hides("zorg")
     assert names.hides(namespace)
 
 
 def test_such_a_namespace_can_be_hidden_if_it_is_named_after_a_private_application(tmp_path):
-    manifests = {"zorg": deployment("media/zorg"), "plex": deployment("zorg-db/plex")}
-    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    facts = read_from_git(tmp_path, deployment("media/zorg"), deployment("zorg-db/plex"))
     names = redactor(facts, names=Choice(hide=("zorg-db",))).names
     assert names.hides("zorg-db")
     assert not names.hides("zorg")
 
 
 def test_such_a_namespace_keeps_its_alias_if_a_word_of_it_is_a_hidden_namespace(tmp_path):
-    manifests = {"plex": deployment("web/plex"), "redis": deployment("zorg-web/redis")}
-    facts = read(write(tmp_path / "infra", {f"{name}/a.yaml": yaml.safe_dump(one) for name, one in manifests.items()}))
+    facts = read_from_git(tmp_path, deployment("web/plex"), deployment("zorg-web/redis"))
     shown = public(facts, names=Choice(alias=("zorg-web",), hide=("web",)), objects="publish")
     assert "zorg" not in repr(shown)
+
+
+@pytest.mark.parametrize("answer", ["alias", "hide"])
+@pytest.mark.parametrize("name", ["shop-divorce-papers", "data-shop-divorce-papers-0"])
+def test_a_private_object_stays_so_if_its_name_has_an_undecided_one_in_it(answer, name):
+    facts = cluster(thing("v1", "PersistentVolumeClaim", f"shop/{name}"))
+    assert "divorce" in repr(public(facts, objects="publish"))
+    assert "divorce" not in repr(public(facts, names=Choice(**{answer: ("shop-divorce-papers",)}), objects="publish"))
 
 
 @pytest.mark.parametrize("is_snapshot", [False, True])
