@@ -301,6 +301,11 @@ def test_a_namespace_that_is_only_known_from_git_needs_a_review(tmp_path):
     assert "zorg" in repr(public(facts, **asdict(review({"zorg": "publish"}, facts))))
 
 
+def test_the_owner_can_refer_to_such_a_namespace_by_its_real_name(tmp_path):
+    facts = read_from_git(tmp_path, deployment("zorg/plex"))
+    assert redactor(facts).names.refer_exactly("zorg") == ALIAS_OF("zorg")
+
+
 def test_such_a_namespace_needs_a_review_if_it_adds_a_name_to_that_of_an_application(tmp_path):
     facts = read_from_git(tmp_path, deployment("zorg-db/zorg"), deployment("zorg-quux/plex"))
     assert redactor(facts, names=Choice(("zorg",))).names.list_undecided() == ("zorg-quux",)
@@ -337,11 +342,22 @@ def test_such_a_namespace_keeps_its_alias_if_a_word_of_it_is_a_hidden_namespace(
 
 
 @pytest.mark.parametrize("answer", ["alias", "hide"])
-@pytest.mark.parametrize("name", ["shop-divorce-papers", "data-shop-divorce-papers-0"])
-def test_a_private_object_stays_so_if_its_name_has_an_undecided_one_in_it(answer, name):
-    facts = cluster(thing("v1", "PersistentVolumeClaim", f"shop/{name}"))
-    assert "divorce" in repr(public(facts, objects="publish"))
-    assert "divorce" not in repr(public(facts, names=Choice(**{answer: ("shop-divorce-papers",)}), objects="publish"))
+@pytest.mark.parametrize("namespace", ["acme", "acme-corp", "acme2"])
+@pytest.mark.parametrize("form", ["{}", "data-{}-0"])
+@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("qbittorrent", "alias")])
+@pytest.mark.parametrize("is_git", [False, True])
+def test_a_private_object_stays_so_if_its_name_has_an_undecided_one_in_it(
+    *, answer, namespace, form, word, objects, is_git, tmp_path
+):
+    entry = f"{namespace}-{word}"
+    claim = thing("v1", "PersistentVolumeClaim", f"{namespace}/{form.format(entry)}")
+    manifests = (deployment(f"{namespace}/plex"), claim)
+    if is_git:
+        facts = read(write(tmp_path / "infra", {"plex/app.yaml": yaml.safe_dump_all(manifests)}))
+    else:
+        facts = cluster(thing("v1", "Namespace", f"/{namespace}"), *manifests)
+    assert word in repr(public(facts, objects=objects))
+    assert word not in repr(public(facts, names=Choice(**{answer: (entry,)}), objects=objects))
 
 
 @pytest.mark.parametrize("is_snapshot", [False, True])
