@@ -360,6 +360,32 @@ def test_a_private_object_stays_so_if_its_name_has_an_undecided_one_in_it(
     assert word not in repr(public(facts, names=Choice(**{answer: (entry,)}), objects=objects))
 
 
+def mounting(place, claim):
+    volume = {"name": "data", "persistentVolumeClaim": {"claimName": claim}}
+    return thing("v1", "Pod", place, {"containers": [{"image": "nginx:1"}], "volumes": [volume]})
+
+
+@pytest.mark.parametrize("answer", ["alias", "hide"])
+@pytest.mark.parametrize("part", ["acme", "acme-corp", "talos-01", "smith"])
+@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("qbittorrent", "alias")])
+@pytest.mark.parametrize(
+    "write_manifest",
+    [
+        pytest.param(lambda entry: thing("v1", "PersistentVolumeClaim", f"acme/{entry}"), id="object"),
+        pytest.param(lambda entry: mounting("acme/plex", entry), id="reference"),
+        pytest.param(lambda entry: deployment(f"acme/{entry}-worker"), id="workload"),
+    ],
+)
+def test_an_entry_gets_one_alias_whatever_its_private_part_is_and_wherever_it_stands(
+    *, answer, part, word, objects, write_manifest
+):
+    entry = f"{part}-{word}"
+    namespaces = (thing("v1", "Namespace", f"/{name}") for name in ("acme", "acme-corp"))
+    facts = cluster(*namespaces, thing("v1", "Node", "/talos-01"), write_manifest(entry))
+    assert word in repr(public(facts, names=Choice(("*",)), objects="publish", nodes="publish"))
+    assert word not in repr(public(facts, ("smith",), names=Choice(**{answer: (entry,)}), objects=objects))
+
+
 @pytest.mark.parametrize("is_snapshot", [False, True])
 def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     facts = cluster(deployment("default/zorg", "plexinc/pms-docker:1"))  # beside the undecided "shop"
