@@ -386,6 +386,13 @@ def test_an_entry_gets_one_alias_whatever_its_private_part_is_and_wherever_it_st
     assert word not in repr(public(facts, ("smith",), names=Choice(**{answer: (entry,)}), objects=objects))
 
 
+def test_such_an_entry_under_hide_has_the_same_alias_in_a_message():
+    claim = thing("v1", "PersistentVolumeClaim", "acme-corp/acme-corp-payroll-data")
+    facts = cluster(thing("v1", "Namespace", "/acme-corp"), claim)
+    made = redactor(facts, names=Choice(hide=("acme-corp-payroll",)))
+    assert made.texts.prose("remove acme-corp-payroll") == f"remove {made.names.hide('acme-corp-payroll')}"
+
+
 @pytest.mark.parametrize("is_snapshot", [False, True])
 def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     facts = cluster(deployment("default/zorg", "plexinc/pms-docker:1"))  # beside the undecided "shop"
