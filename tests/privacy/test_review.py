@@ -386,11 +386,13 @@ def test_an_entry_gets_one_alias_whatever_its_private_part_is_and_wherever_it_st
     assert word not in repr(public(facts, ("smith",), names=Choice(**{answer: (entry,)}), objects=objects))
 
 
-def test_such_an_entry_under_hide_has_the_same_alias_in_a_message():
+@pytest.mark.parametrize("separator", ["-", "_", ".", " ", ""])
+def test_such_an_entry_under_hide_has_the_same_alias_in_a_message(separator):
     claim = thing("v1", "PersistentVolumeClaim", "acme-corp/acme-corp-payroll-data")
     facts = cluster(thing("v1", "Namespace", "/acme-corp"), claim)
     made = redactor(facts, names=Choice(hide=("acme-corp-payroll",)))
-    assert made.texts.prose("remove acme-corp-payroll") == f"remove {made.names.hide('acme-corp-payroll')}"
+    message = "remove acme-corp-payroll".replace("-", separator)
+    assert made.texts.prose(message) == f"remove {made.names.hide('acme-corp-payroll')}"
 
 
 @pytest.mark.parametrize("is_snapshot", [False, True])
