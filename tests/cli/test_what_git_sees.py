@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from tests.cli.test_cli import write_repository
-from tests.compat.sites import ALIAS_KEY, RELEASES, copy_site
+from tests.compat.sites import ALIAS_KEY, RELEASES, copy_site, find_key
 from tests.engines.sites import SmallSite
 
 pytestmark = pytest.mark.slow
@@ -72,7 +72,7 @@ def write_own_site(folder, engine="mkdocs", **options):
 def test_a_released_site_needs_no_edit(release, tmp_path, watch):
     folder = copy_site(release, tmp_path)
     commit(folder)
-    assert watch(folder, "kubefolio build") <= TO_COMMIT
+    assert watch(folder, "kubefolio build", KUBEFOLIO_ALIAS_KEY=find_key(release)) <= TO_COMMIT
 
 
 @pytest.mark.parametrize(

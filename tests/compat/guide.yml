@@ -11,7 +11,7 @@ contributing/decisions/index.md: []
 contributing/decisions/languages.md: [why-it-works-like-this, write-a-sentence-add-a-language]
 contributing/decisions/measures-and-claims.md: [why-jmespath]
 contributing/decisions/pages-and-design.md: [generated-pages-skip-markdown]
-contributing/decisions/private-data.md: [what-git-sees]
+contributing/decisions/private-data.md: [the-encrypted-snapshot, what-git-sees]
 contributing/decisions/publishing.md: []
 contributing/decisions/reading-git.md: [git, git-and-the-cluster, whats-deployed]
 contributing/decisions/reading-the-cluster.md: [limited-rights, missing-data, snapshots]
@@ -113,6 +113,7 @@ how-to/tools.md: [assistants, editors, github-actions, kubectl, pre-commit]
 how-to/upgrade.md: [addresses, check-what-youve-published, corrected-results, exceptions, old-and-new-names, snapshots-and-histories,
   steps-for-some-sites]
 how-to/uptime.md: [connect-your-monitoring, if-a-query-fails, retention, the-site-remembers, time-without-data, what-counts-as-a-public-service]
+how-to/use-a-public-repository.md: [change-the-key, check-each-commit, encrypt-an-existing-snapshot, give-ci-the-key, limits]
 how-to/use-an-existing-site.md: [keep-your-own-mkdocs, the-home-page, the-menu, with-zensical]
 how-to/use-cluster-data-in-your-pages.md: [add-notes-and-links-to-an-application, common-fields, describe-your-nodes, limits,
   list-your-applications, show-an-application-or-a-list, text-stays-text, write-a-macro-in-python]
@@ -139,7 +140,7 @@ reference/dependencies.md: [before-an-upgrade, check-tolerates-a-single-node-fai
 reference/deployment.md: [behind-cloudflare, drains-and-node-failures, editions, how-live-works, modes, names, network-policy,
   passwords-and-keys, running-init-again, the-chart-from-a-registry, the-historys-volume, what-doctor-checks, what-runs-in-the-tests]
 reference/dumps.md: [date-and-size, what-counts-as-read]
-reference/existing-sites.md: [plugins-and-themes, the-engine, the-guard, what-your-pages-may-load]
+reference/existing-sites.md: [keep-your-own-page, plugins-and-themes, the-engine, the-guard, what-works, what-your-pages-may-load]
 reference/exposure.md: [cloudflare-tunnel, controllers, entries, ingress-nginx-and-envoy-gateway, limits, sign-in, traefik,
   what-each-zone-needs, what-isnt-followed, when-it-is-not-known]
 reference/failures.md: [databases-and-quorums, outcomes, storage, what-would-help]
@@ -157,6 +158,7 @@ reference/measures.md: [alerts, api, application-sets, applications, argo-cd, ba
   probes, reliability, restarts, routes, scorecard, services, storage, talos, upgrades, workloads]
 reference/messages.md: [a-page-says-not-known, a-page-says-not-measured, aliases-change-with-every-build, the-build-stops,
   the-site-in-the-cluster-doesnt-start]
+reference/monitoring.md: [crowdsec, gateways, set-up-your-monitoring-stack, stores]
 reference/node-failures.md: [databases-and-quorums, outcomes, storage, what-would-help]
 reference/older-releases.md: [addresses, from-010, from-100-or-earlier, from-110-or-earlier, from-120-or-earlier, from-130-or-earlier,
   old-and-new-names, snapshots-and-histories]
@@ -184,6 +186,7 @@ reference/supported-tools.md: []
 reference/systems.md: []
 reference/the-applications-page.md: [download-the-inventory, filter-by-state, link-to-runbooks-and-dashboards, see-whats-wrong,
   share-a-list]
+reference/the-cache.md: []
 reference/track-record.md: [delivery-metrics, limits, samples, the-history, track-record, versions, what-a-bar-says, what-is-stored,
   when-commits-are-read, whose-years-count]
 reference/traffic.md: [gateways, probes-in-the-traffic, public-and-private-routes, requests-that-may-have-failed, response-time]
@@ -192,13 +195,13 @@ reference/troubleshooting.md: [a-missing-or-different-alias-key, a-page-says-not
   when-data-would-be-lost]
 reference/upgrade-notes.md: [addresses, check-what-youve-published, corrected-results, exceptions, from-010, from-100-or-earlier,
   from-110-or-earlier, from-120-or-earlier, from-130-or-earlier, from-140-or-earlier, from-150-or-earlier, from-160-or-earlier,
-  old-and-new-names, snapshots-and-histories, steps-for-some-sites]
+  from-170-or-earlier, old-and-new-names, snapshots-and-histories, steps-for-some-sites]
 reference/uptime.md: [counting-requests, gaps, if-a-query-fails, in-the-history, limits, measuring-uptime, probes, probes-in-the-traffic,
   public-and-private-routes, requests-that-may-have-failed, stores, the-timeline, time-without-data, traffic, young-sites-and-applications]
 reference/your-files.md: [date-and-size, dumps, evidencejson, factsjson, factssignaturejson, files-that-you-write, json-files,
   let-your-cluster-sign-it, what-counts-as-read]
-threat-model/index.md: [from-whom, limits, ways-to-leak-anyway, weak-points, what-twins-prove, what-we-promise, whats-not-promised,
-  whats-protected]
+threat-model/index.md: [a-public-repository, from-whom, limits, ways-to-leak-anyway, weak-points, what-twins-prove, what-we-promise,
+  whats-not-promised, whats-protected]
 threat-model/tests.md: [how-text-from-the-cluster-is-encoded]
 tutorials/take-a-tour.md: [applications, architecture, checks, delivery, dependencies, look-things-up, metrics, reliability,
   several-clusters, where-the-numbers-come-from]

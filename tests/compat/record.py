@@ -1,4 +1,4 @@
-"""Record what a release offers, once its site is in `releases/VERSION/source`: python -m tests.compat.record."""
+"""Record what a release offers, once `sites.py` lists its site: python -m tests.compat.record."""
 
 import pkgutil
 import tempfile
@@ -18,7 +18,7 @@ from kubefolio.measures import measure_all
 from kubefolio.rendering.portfolio.profile import Profile
 from tests.compat.offered import list_fields, list_keys
 from tests.compat.signatures import describe_module
-from tests.compat.sites import FOLDER, copy_site, run
+from tests.compat.sites import FOLDER, SNAPSHOTS, copy_site, find_key, run
 
 _VALUES = Path(__file__).parents[2] / "deploy/chart/values.yaml"
 
@@ -41,7 +41,7 @@ def _group_facts():
 
 
 def _measure(release):
-    measured = measure_all(read_snapshot(FOLDER / release / "source/snapshot.json"))
+    measured = measure_all(read_snapshot(SNAPSHOTS[release]))
     values = {name: measured[name].value for name in sorted(measured)}
     return {name: None if isinstance(value, Missing) else value for name, value in values.items()}
 
@@ -49,7 +49,7 @@ def _measure(release):
 def _list_urls(release):
     with tempfile.TemporaryDirectory() as temporary:
         site = copy_site(release, Path(temporary)) / "site"
-        result = run("build", "-C", site.parent)
+        result = run("build", "-C", site.parent, key=find_key(release))
         assert result.exit_code == 0, result.output
         urls = [file.relative_to(site).as_posix() for file in site.rglob("*") if file.is_file()]
     return sorted(url for url in urls if not url.startswith("assets/"))

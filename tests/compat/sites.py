@@ -19,8 +19,11 @@ SNAPSHOTS = {
     "1.5.0": FOLDER / "1.5.0/source/snapshot.json",
     "1.6.0": FOLDER / "1.6.0/source/snapshot.json",
     "1.7.0": FOLDER / "1.7.0/source/snapshot.json",
+    "1.8.0": FOLDER / "1.8.0/snapshot.json",  # what its site has inside snapshot.age
 }
-RELEASES = {name: yaml.load((FOLDER / name / "interface.yml").read_bytes(), yaml.CSafeLoader) for name in SNAPSHOTS}
+_INTERFACES = [file for name in SNAPSHOTS if (file := FOLDER / name / "interface.yml").exists()]
+"""A release that is being recorded has none yet."""
+RELEASES = {file.parent.name: yaml.load(file.read_bytes(), yaml.CSafeLoader) for file in _INTERFACES}
 ALIAS_KEY = "fixture-key-not-a-secret-0123456789abcdef"
 
 
@@ -29,9 +32,15 @@ def copy_site(release, folder):
     return shutil.copytree(FOLDER / release / "source", folder / release)
 
 
-def run(*arguments):
+def find_key(release):
+    """Return the alias key of a release's site. One that encrypts its snapshot needs a stronger key than the others."""
+    file = FOLDER / release / "source/fixture-key.txt"
+    return file.read_text("utf-8").strip() if file.exists() else ALIAS_KEY
+
+
+def run(*arguments, key=ALIAS_KEY):
     """Run a command in this process."""
-    environment = {"KUBEFOLIO_ALIAS_KEY": ALIAS_KEY}
+    environment = {"KUBEFOLIO_ALIAS_KEY": key}
     return CliRunner().invoke(main, list(map(str, arguments)), env=environment, catch_exceptions=False)
 
 

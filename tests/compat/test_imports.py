@@ -18,7 +18,7 @@ from tests.compat.signatures import accepts, describe_parameters
 PACKAGE = Path(kubefolio.__file__).parent
 REORDERED = {("1.0.0", "sources.kubernetes.kinds.workloads"): ("SecurityWire", "ContainerWire")}
 """1.1.0 released these with their fields in another order, so only calls with keywords fit both."""
-RECORDED = ("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0")
+RECORDED = ("1.0.0", "1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0", "1.8.0")
 each_release = pytest.mark.parametrize("release", RECORDED)
 
 

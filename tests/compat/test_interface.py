@@ -47,6 +47,7 @@ CORRECTED = {
     "1.5.0": {},
     "1.6.0": {},
     "1.7.0": {},
+    "1.8.0": {},
 }
 """Measures that a release got wrong, and why."""
 SIX_DECIMALS = ("0.1.0", "1.0.0")

@@ -5,12 +5,12 @@ import re
 import pytest
 import yaml
 
-from tests.compat.sites import FOLDER, copy_site, run
+from tests.compat.sites import FOLDER, copy_site, find_key, run
 from tests.deploy.rendered import CHART, NAME, workloads_of
 from tests.real.servers import helm
 
 pytestmark = pytest.mark.xdist_group("promises")
-PRIVATE_FILES = {"1.6.0": 6, "1.7.0": 10}
+PRIVATE_FILES = {"1.6.0": 6, "1.7.0": 10, "1.8.0": 10}
 
 
 @pytest.fixture(scope="module", params=PRIVATE_FILES)
@@ -21,7 +21,7 @@ def release(request):
 @pytest.fixture(scope="module")
 def site(release, tmp_path_factory):
     folder = copy_site(release, tmp_path_factory.mktemp("released"))
-    result = run("build", "-C", folder)
+    result = run("build", "-C", folder, key=find_key(release))
     assert result.exit_code == 0, result.output
     return folder / "site"
 
@@ -52,7 +52,7 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", ["1.7.0"], indirect=True)
+@pytest.mark.parametrize("release", ["1.7.0", "1.8.0"], indirect=True)
 def test_real_names_lead_to_aliases_and_published_files_stay(site):
     page = (site / "names/index.html").read_text("utf-8")
     assert re.search(r'<a href="../applications/[^"]+">an aliased application</a>', page)
@@ -63,11 +63,12 @@ def test_real_names_lead_to_aliases_and_published_files_stay(site):
 
 @pytest.mark.slow
 def test_the_lists_in_the_readme_are_up_to_date(release, tmp_path):
-    result = run("readme", "--check", "-C", copy_site(release, tmp_path))
+    result = run("readme", "--check", "-C", copy_site(release, tmp_path), key=find_key(release))
     assert result.exit_code == 0, result.output
     assert "2 regions up to date" in result.output
 
 
+@pytest.mark.parametrize("release", ["1.6.0", "1.7.0"], indirect=True)
 @pytest.mark.parametrize("file", ["values.yaml", "private/values.yaml"])
 def test_the_chart_takes_the_released_values(release, file):
     values = yaml.safe_load((FOLDER / release / "source/deploy" / file).read_bytes())

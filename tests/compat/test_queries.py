@@ -9,7 +9,7 @@ from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.exporters import EXPORTERS
 from tests.comparisons import CASES
-from tests.compat.sites import SNAPSHOTS
+from tests.compat.sites import ALIAS_KEY, SNAPSHOTS
 from tests.rendering.pages.test_metrics import show
 
 OF_PARTLY_FAILED_BACKUP = {"backups.recovery_point@vaultwarden", "gap bounds"}
@@ -34,7 +34,7 @@ def test_every_stored_answer_still_counts(release):
     assert lost == {}, "add them to EARLIER_DIGESTS"
 
 
-@pytest.mark.parametrize("release", ["1.5.0", "1.6.0", "1.7.0"])
+@pytest.mark.parametrize("release", ["1.5.0", "1.6.0", "1.7.0", "1.8.0"])
 def test_the_charts_of_the_cluster_stay_in_cores_and_bytes(release):
     page = show(read_snapshot(SNAPSHOTS[release]))
     assert re.findall(r'data-unit="([^"]+)"', page)[:2] == ["CPU", "GiB"]
@@ -46,6 +46,7 @@ def test_the_charts_of_the_cluster_stay_in_cores_and_bytes(release):
 )
 def test_a_script_prints_what_it_printed_with_its_release(script, monkeypatch, capsys):
     monkeypatch.chdir(script.parent)
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", ALIAS_KEY)  # so that a key which the script sets is undone
     runpy.run_path(script.name)
     lines = zip(
         script.with_suffix(".txt").read_text("utf-8").splitlines(), capsys.readouterr().out.splitlines(), strict=True

@@ -10,7 +10,7 @@ from kubefolio.compat.addresses import upgrade_links, upgrade_nav
 from kubefolio.config.load import load_settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.privacy.aliases import read_key
-from tests.compat.sites import ALIAS_KEY, RELEASES, copy_site, edit, run
+from tests.compat.sites import ALIAS_KEY, RELEASES, copy_site, edit, find_key, run
 
 PROJECT = """---
 title: Reader
@@ -34,13 +34,13 @@ See [the nodes](../nodes/index.md#first).
 @pytest.mark.parametrize("release", RELEASES)
 def test_every_address_still_answers(release, tmp_path):
     folder = copy_site(release, tmp_path)
-    result = run("build", "-C", folder)
+    result = run("build", "-C", folder, key=find_key(release))
     assert result.exit_code == 0, result.output
     assert [url for url in RELEASES[release]["urls"] if not (folder / "site" / url).is_file()] == []
     for page in (folder / "site").rglob("index.html"):
         if redirect := re.search(r'content="0; url=(.*?)"', page.read_text("utf-8")):
             assert (page.parent / redirect[1] / "index.html").is_file()
-    if release in ("1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0"):
+    if release in ("1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0", "1.8.0"):
         assert (folder / "site/measures/index.html").read_text("utf-8").count('id="badges-for-your-readme"') == 1
 
 
