@@ -161,9 +161,9 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
             while b"Internet: " not in said:
                 said += os.read(terminal, 4096)
             assert said.index(b"Open ") < said.index(b"Does the internet reach")
-            assert "2 have a route or an open port." in read_home()
+            assert "2 with a route or an open port" in read_home()
             os.write(terminal, b"2\n")
-            wait_until(lambda: "The internet reaches 1." in read_home(), "the page shows the answer")
+            wait_until(lambda: "reachable from the internet" in read_home(), "the page shows the answer")
         finally:
             child.send_signal(signal.SIGINT)
     os.close(terminal)

@@ -68,8 +68,9 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(folder: Path, capfd) -> None:
     write_snapshot(read_example(), folder.parent / "home.json")
     with running(folder, "try", "../home.json") as (said, page):
-        assert "35 applications. The internet reaches 5, and 1 gateway. One is crashing: paperless-ngx.\n" in said
-        assert re.search(r"^   6 The internet +10 Private network +19 Inside only *$", said, re.MULTILINE)
+        assert "35 applications, 6 reachable from the internet. One is crashing: paperless-ngx.\n" in said
+        assert re.search(r"^   The internet +Private network +Inside only *$", said, re.MULTILINE)
+        assert re.search(r"^   6 applications +10 applications +19 applications *$", said, re.MULTILINE)
         assert re.search(r"^   \S+ +\S+ +\S+\n.*and 6 more +and 15 more$", said, re.MULTILINE | re.DOTALL)
         assert "This is the demo" not in capfd.readouterr().err
         assert 'class="kf-map' in page
@@ -135,7 +136,7 @@ def test_an_unreadable_cluster_leaves_the_repository(folder: Path) -> None:
     application = {"apiVersion": "argoproj.io/v1alpha1", "kind": "Application", "metadata": {"name": "a"}, "spec": spec}
     (folder / "a.yaml").write_text(yaml.safe_dump(application))
     with running(folder, "try", ".", "-") as (said, _):
-        assert "At least 1 application. No address was found." in said
+        assert "At least 1 application.\n" in said
 
 
 def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureFixture[str]) -> None:
@@ -147,8 +148,8 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
     ]
     show_exposure(applications(FactSet(declared_applications=found(*both))))
     said = capsys.readouterr().out
-    assert "2 applications. 1 has a route or an open port." in said
-    assert re.search(" 1 With a route or open port +1 No route found", said)
+    assert "2 applications, 1 with a route or an open port." in said
+    assert re.search(" With a route or open port +No route found *\n +1 application +1 application", said)
 
 
 @pytest.mark.slow

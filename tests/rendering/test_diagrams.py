@@ -122,7 +122,7 @@ def test_the_stack_has_the_way_in_the_layers_and_the_nodes(example):
         "The internet",
         "Cloudflare Tunnel cloudflared",
         "Istio 1.30 external gateway",
-        "5 applications",
+        "5 applications plus 1 gateway",
     ]
     assert layers["Network"] == ["Istio 1.30 Ambient service mesh", "Cilium 1.20 Pod network"]
     assert layers[base] == ["Control plane 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB"]
@@ -165,7 +165,8 @@ def test_a_stack_without_known_software_has_its_applications():
 @pytest.mark.slow
 def test_a_hidden_application_counts_behind_its_way_in(example):
     hidden = Choice(hide=(redactor(example.facts).names.alias_of("forgejo"),))
-    assert read_layers(draw_stack(public(example.facts, names=hidden)))["Way in"][3] == "5 applications"
+    layers = read_layers(draw_stack(public(example.facts, names=hidden)))
+    assert layers["Way in"][3] == "5 applications plus 1 gateway"
 
 
 def test_software_that_runs_in_two_releases_has_no_version():
@@ -187,7 +188,7 @@ def test_what_the_stack_could_not_read_is_dashed(example, field, words):
 def test_a_way_in_has_at_least_its_applications_if_some_workloads_were_not_read(example):
     refused = Reading(Missing("not allowed", "forbidden"), example.facts.daemon_sets.origin)
     figure = draw_stack(msgspec.structs.replace(example.facts, daemon_sets=refused))
-    assert read_layers(figure)["Way in"][3] == "At least 5 applications"
+    assert read_layers(figure)["Way in"][3] == "At least 5 applications plus 1 gateway"
 
 
 def test_a_box_does_not_repeat_its_product():

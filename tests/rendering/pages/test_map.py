@@ -82,7 +82,7 @@ def draw(facts: FactSet, site: Site = SITE) -> str:
 @pytest.mark.parametrize("count", [6, 35, 120, 200])
 def test_map_names_every_application_and_counts_them_by_zone(count: int) -> None:
     html = draw(large(count))
-    counts = [int(one) for one in re.findall(r'class="sky"><b>(\d+)</b>', html)]
+    counts = [int(one) for one in re.findall(r'class="count"><b>(\d+)</b>', html)]
     assert len(counts) == 3
     assert sum(counts) == count
     links = {str(value) for name, value in take_apart(html).attributes if name == "href"}
@@ -94,7 +94,7 @@ def test_map_names_every_application_and_counts_them_by_zone(count: int) -> None
 @pytest.mark.slow
 def test_map_of_a_large_cluster_counts_every_application_and_links_to_the_list() -> None:
     html = draw(large(1000))
-    assert sum(map(int, re.findall(r'class="sky"><b>(\d+)</b>', html))) == 1000
+    assert sum(map(int, re.findall(r'class="count"><b>(\d+)</b>', html))) == 1000
     assert html.count('class="app ') == 60 + len(ZONES)
     assert unescape(html).count('href="../applications/"') == 1 + len(ZONES)
     assert len(html) < 100_000
@@ -132,11 +132,11 @@ def test_unread_routes_do_not_mean_internal() -> None:
     unread = missing("no permission", "forbidden")
     facts = msgspec.structs.replace(large(6), http_routes=unread, services=unread, nodes=unread, volume_claims=unread)
     text = take_apart(draw(facts)).text
-    assert "Who can reach them is unknown." in text
+    assert "6 applications, exposure not known" in text
     assert "Not known: routes were not read" in text
     assert "Nodes were not read." in text
     assert "Volumes were not read." in text
-    assert "None is open" not in text
+    assert "none reachable" not in text
 
 
 def test_volumes_are_grouped_by_off_cluster_backup() -> None:
@@ -195,8 +195,8 @@ def test_a_host_stays_a_word_of_its_own_without_tags() -> None:
 
 def test_without_zones_the_map_groups_by_entrance() -> None:
     html = draw(cluster(TUNNEL, TRAEFIK, ingress_route()))
-    assert "2 applications. 1 has a route or an open port." in html
-    assert re.findall(r'class="sky"><b>1</b> <span>(.*?)<', html) == ["With a route or open port", "No exposure found"]
+    assert "2 applications, 1 with a route or an open port" in unescape(html)
+    assert re.findall(r"<h3>(.*?)<", html) == ["With a route or open port", "No exposure found"]
     assert "<h4>Traefik websecure</h4>" in html
     assert "Colours show" not in html
 
@@ -205,8 +205,8 @@ def test_unknown_health_is_not_counted_as_bad() -> None:
     facts = read_objects([deployment("shop/shop", ready=0), deployment("blog/blog")])
     unread = missing("no permission", "forbidden")
     text = take_apart(draw(msgspec.structs.replace(facts, daemon_sets=unread, pods=unread))).text
-    assert "The health of 1 isn't known." in text
-    assert "0 of 2 healthy" not in text
+    assert "1 not healthy, 1 whose health isn't known." in unescape(text)
+    assert "0 healthy" not in text
 
 
 def test_a_partly_failed_backup_has_its_own_date():

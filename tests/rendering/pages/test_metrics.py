@@ -270,7 +270,7 @@ def test_a_hidden_application_is_in_the_totals_only():
     page = show(public(CLUSTER, names=Choice(hide=("shop",))), Site(publishes_gaps=True))
     assert read_texts(page, TOTALS) == read_texts(show(CLUSTER), TOTALS)
     assert read_rows(page, APPLICATIONS) == {}
-    assert read_texts(page, "#nodes a") == ["1 application"]
+    assert read_texts(page, "#nodes a") == ["Pods of 1 application"]
 
 
 def test_every_running_workload_of_the_demo_is_measured():

@@ -150,13 +150,13 @@ def test_a_zone_has_as_many_applications_on_the_map_as_in_the_list_and_the_measu
 
 
 @seeded
-def test_the_stack_has_the_count_of_the_map_or_says_what_else_it_counts(seed):
+def test_the_numbers_of_a_way_in_add_up_to_its_zone_on_the_map(seed):
     world, _ = build(seed)
     ends = [chain[-1] for chain in draw_diagram(world, "stack").chains if len(chain) > 1]
     assert ends
     for box in ends:
-        count, *label = box.lines
-        assert label or int(count.split()[0]) == count_on_map(seed)[box.style]
+        signed = [int(re.search(r"\d+", line)[0]) * (-1 if " also " in line else 1) for line in box.lines]
+        assert sum(signed) == count_on_map(seed)[box.style]
 
 
 @seeded
@@ -168,7 +168,7 @@ def test_an_application_has_one_state(seed):
     for name in IMAGES:
         (heading,) = texts(parse(seed, f"applications/{name}"), "h1")
         assert heading.replace("isn't", "is not").endswith(f"{name} is {listed[name].lower()}")
-    healthy = re.search(r"(\d+)( of \d+)? healthy", texts(parse(seed, "map"), "header p")[0])
+    healthy = re.search(r"(\d+) healthy", texts(parse(seed, "map"), "header p")[0])
     assert int(healthy[1]) == list(listed.values()).count("Healthy")
 
 

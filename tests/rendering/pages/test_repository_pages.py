@@ -84,8 +84,8 @@ def pages(site):
 
 
 def test_a_teams_site_opens_with_the_map_and_has_no_person(pages):
-    assert "At least 2 applications. 1 has a route or an open port." in words(pages["."])
-    assert "1 No route found" in words(pages["."])
+    assert "At least 2 applications" in words(pages["."])
+    assert re.search("No route found ?, 1 application", words(pages["."]))
     assert not {"cv", "blog", "projects"} & pages.keys()
     assert '"Person"' not in pages["."]
 

@@ -68,7 +68,7 @@ def test_a_measure_that_the_owner_shows_stays_listed_without_a_value():
 
 def test_a_stopped_application_does_not_read_as_an_unhealthy_one():
     pages = show_dump(PUBLIC)
-    assert "1 healthy. 1 is stopped." in pages["architecture"]
+    assert "1 healthy, 1 stopped." in pages["architecture"]
     assert "1 of 2 healthy" not in pages["architecture"]
     assert "2 applications: 1 healthy, 1 stopped." in pages["applications"]
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.workloads import Pod
-from kubefolio.model.applications import Application, may_have_dead_end
+from kubefolio.model.applications import Application, is_switched_off, may_have_dead_end
 from kubefolio.model.status.drift import NO_CONTROLLER
 from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth
 from kubefolio.model.verdict import NotKnown
@@ -113,6 +114,24 @@ def qualify_health(words: str, applications: Iterable[Application]) -> str:
     if any(map(may_have_dead_end, applications)):
         return words + " " + tr("(routes not checked)")
     return words
+
+
+def count_by_health(applications: Sequence[Application]) -> Iterator[str]:
+    """Yield how many applications have each health, so that each is counted once."""
+    counts = Counter(application.health for application in applications)
+    stopped = sum(map(is_switched_off, applications))
+    if count := counts["Healthy"]:
+        yield qualify_health(trn("{count} healthy", "{count} healthy", count), applications)
+    if count := counts["Degraded"] + counts["Missing"]:
+        yield trn("{count} not healthy", "{count} not healthy", count)
+    if count := counts["Progressing"]:
+        yield trn("{count} in progress", "{count} in progress", count)
+    if count := counts["Suspended"] - stopped:
+        yield trn("{count} paused", "{count} paused", count)
+    if stopped:
+        yield trn("{count} stopped", "{count} stopped", stopped)
+    if count := counts["Unknown"] + counts[""]:
+        yield trn("{count} whose health isn't known", "{count} whose health isn't known", count)
 
 
 def _explain(application: Application, part: PartHealth, now: datetime | None) -> str:

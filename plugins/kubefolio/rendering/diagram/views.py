@@ -25,6 +25,7 @@ from kubefolio.rendering.diagram.software import find_software, list_platform
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.diagram.ways import draw_paths, group_by_path
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
+from kubefolio.rendering.pages.exposure import format_applications, has_route_or_address, place_applications
 from kubefolio.rendering.pages.parts import describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
 
@@ -73,16 +74,8 @@ def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram
     return diagram
 
 
-def _describe_count(world: World, count: int) -> str:
-    """Return a number of applications in words, with "At least" if their list may be incomplete."""
-    applications = trn("{count} application", "{count} applications", count)
-    if world.may_have_more:
-        return tr("At least {applications}", applications=applications)
-    return applications
-
-
 def _count_cluster(world: World) -> str:
-    applications = _describe_count(world, len(need(world.all_applications)))
+    applications = format_applications(len(need(world.all_applications)), is_partial=world.may_have_more)
     if world.measured["applications.total"].gap:
         return applications
     if world.facts.nodes.gap() or any(node.pool for node in world.facts.nodes.known):  # a pool grows and shrinks
@@ -110,14 +103,22 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
 
 
 def _describe_reached(world: World, reached: set[Application], zone: str) -> Iterator[str]:
-    """Yield the number of applications behind a way in, and why the map has another number for its zone."""
-    yield _describe_count(world, len(reached))
-    in_zone = (application for application in need(world.all_applications) if application.zone == zone)
-    public = sum(application.zone == "internet" for application in reached)
-    if public and zone != "internet":
-        yield tr("{count} also on the internet", count=public)
-    elif reached != {member for member in in_zone if zone != "internet" or not is_only_entrance(member.ways)}:
-        yield tr("through this entrance")
+    """Yield the number of applications behind a way in, and the difference to the map's number for its zone."""
+    yield format_applications(len(reached), is_partial=world.may_have_more)
+    places = place_applications(need(world.all_applications), has_cluster=world.has_cluster)
+    in_zone = {member for name, place in places.items() if name == zone for member in place.members}
+    elsewhere = Counter(application.zone for application in reached - in_zone)
+    if elsewhere["internet"]:
+        yield tr("{count} also on the internet", count=elsewhere["internet"])
+    if elsewhere["unknown"]:
+        yield tr("{count} also with unknown exposure", count=elsewhere["unknown"])
+    others = list(filter(has_route_or_address, in_zone - reached))
+    if others and all(is_only_entrance(application.ways) for application in others):
+        yield trn("plus {count} gateway", "plus {count} gateways", len(others))
+    elif others:
+        yield trn("plus {count} reached another way", "plus {count} reached in other ways", len(others))
+    if without_route := len(in_zone - reached) - len(others):
+        yield tr("plus {count} with no known route", count=without_route)
 
 
 def add_base(diagram: Diagram, world: World) -> None:

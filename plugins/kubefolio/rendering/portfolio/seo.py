@@ -5,7 +5,6 @@ from __future__ import annotations
 import html
 import json
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from itertools import groupby, islice
@@ -17,12 +16,11 @@ from kubefolio.core.cache import keep_results
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, trn
 from kubefolio.facts.past.history import Change, History, describe
-from kubefolio.model.exposure import is_only_entrance
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import DELIVERY
-from kubefolio.rendering.pages.map import NAMES, name_zone
+from kubefolio.rendering.pages.exposure import format_applications, name_place, place_applications
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
 
@@ -37,17 +35,16 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
 
     foot = (portfolio.site_url or portfolio.site_name).split("://")[-1].rstrip("/")
     profile = portfolio.profile
-    applications = portfolio.world.all_applications if isinstance(portfolio.world.all_applications, tuple) else ()
-    site = portfolio.world.site
-    counts = Counter(application.zone for application in applications)
-    counts["internet"] -= sum(is_only_entrance(member.ways) for member in applications if member.zone == "internet")
-    zones: Zones = tuple((zone, counts[zone], name_zone(site, zone)) for zone in NAMES if counts.get(zone))
-    runs = trn("{count} application.", "{count} applications.", len(applications)) if zones else ""
-    if zones and portfolio.world.may_have_more:
-        runs = trn("At least {count} application.", "At least {count} applications.", len(applications))
+    world = portfolio.world
+    applications = world.all_applications if isinstance(world.all_applications, tuple) else ()
+    site = world.site
+    places = place_applications(applications, has_cluster=world.has_cluster)
+    zones: Zones = tuple((zone, len(place.members), name_place(site, zone, place)) for zone, place in places.items())
+    amounts = tuple(format_applications(count) for _, count, _ in zones)
+    runs = f"{format_applications(len(applications), is_partial=world.may_have_more)}." if zones else ""
     text = f"{profile.says or profile.lead} {runs}"
     with keep_results("cards", portfolio.site_name, site.language) as results:
-        yield f"{CARDS}home.png", results.recall(draw_card, profile.role, portfolio.name, text, foot, zones)
+        yield f"{CARDS}home.png", results.recall(draw_card, profile.role, portfolio.name, text, foot, zones, amounts)
         for project in portfolio.projects:
             card = results.recall(draw_card, portfolio.name, project.front.title, project.summary, foot)
             yield _card(project.address), card

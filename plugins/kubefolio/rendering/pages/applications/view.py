@@ -9,14 +9,14 @@ from datetime import datetime
 from typing import NamedTuple
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
+from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.model.applications import Application, is_switched_off
 from kubefolio.model.guesses import count_guesses
 from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.model.verdict import NotKnown
-from kubefolio.rendering.components.condition import qualify_health
+from kubefolio.rendering.components.condition import count_by_health
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.applications.download import list_files
@@ -133,7 +133,7 @@ def _build_page(
         downloads=[relative(address, path) for path in list_files(world) if is_whole],
         usage=[row.usage for row in rows if row.usage],
         is_usage_by_pod=world.pod_meter is not None,
-        counts=tuple(_count_by_health((*applications, *hidden))),
+        counts=tuple(count_by_health((*applications, *hidden))),
         healthy_with_attention=sum(record.is_healthy and record.needs_attention for record in records),
         left_out=tuple(left_out.values()) if world.site.is_private else (),
         tabs=list_tabs(world, address) if is_whole else (),
@@ -144,24 +144,6 @@ def _build_page(
 
 def _needs_attention(row: Row) -> bool:
     return row.keys["state"] == "attention"
-
-
-def _count_by_health(applications: Sequence[Application]) -> Iterator[str]:
-    """Yield how many applications have each health, so that each is counted once."""
-    counts = Counter(application.health for application in applications)
-    stopped = sum(map(is_switched_off, applications))
-    if count := counts["Healthy"]:
-        yield qualify_health(trn("{count} healthy", "{count} healthy", count), applications)
-    if count := counts["Degraded"] + counts["Missing"]:
-        yield trn("{count} not healthy", "{count} not healthy", count)
-    if count := counts["Progressing"]:
-        yield trn("{count} in progress", "{count} in progress", count)
-    if count := counts["Suspended"] - stopped:
-        yield trn("{count} paused", "{count} paused", count)
-    if stopped:
-        yield trn("{count} stopped", "{count} stopped", stopped)
-    if count := counts["Unknown"] + counts[""]:
-        yield trn("{count} whose health isn't known", "{count} whose health isn't known", count)
 
 
 def _group(rows: Sequence[Row], *, is_private: bool) -> Iterator[Group]:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import chain
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr, tr_known
+from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.exposure import is_only_entrance
@@ -17,7 +17,7 @@ from kubefolio.rendering.pages.exposure import (
     NAMES,
     Place,
     has_route_or_address,
-    name_zone,
+    name_place,
     place_applications,
 )
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors, name_main_doors
@@ -55,7 +55,11 @@ class Area:
     first_column: int
     columns: int
     gateways: int = 0
-    """Those that face the internet. As in the headline, `count` is without them."""
+    """Those that face the internet. `count` includes them, unlike the measure `applications.internet`."""
+    size: int = 0
+    """`count` as a number."""
+    note: str = ""
+    """Why another page may have another number for the zone."""
 
 
 def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
@@ -80,13 +84,15 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         gateways = sum(is_only_entrance(member.ways) for member in placed if member.zone == zone == "internet")
         yield Area(
             zone=zone,
-            name=_name_area(world, zone, places.get(zone), doors),
-            count=format_number(len(placed) - gateways),
+            name=_name_area(world, zone, places[zone], doors),
+            count=format_number(len(placed)),
             doors=label_doors(doors[zone], world.site.publisher),
             groups=groups[zone],
             first_column=first_column,
             columns=columns,
             gateways=gateways,
+            size=len(placed),
+            note=_explain_count(zone, places[zone], gateways),
         )
         first_column += columns
 
@@ -101,12 +107,24 @@ def _place(entries: Sequence[Entry], places: Mapping[Zone, Place]) -> dict[Zone,
     return {zone: members for zone, members in by_zone.items() if members}
 
 
-def _name_area(world: World, zone: Zone, place: Place | None, doors: Doors) -> str:
-    if place and place.name != NAMES[zone]:
-        return tr_known(place.name)
-    if zone == "unknown" and not doors[zone] and missing_routes(world.facts):
+def _name_area(world: World, zone: Zone, place: Place, doors: Doors) -> str:
+    if place.name == NAMES["unknown"] and not doors[zone] and missing_routes(world.facts):
         return tr("Not known: routes were not read")
-    return name_zone(world.site, zone)
+    return name_place(world.site, zone, place)
+
+
+def _explain_count(zone: Zone, place: Place, gateways: int) -> str:
+    """Return which of a place's applications are gateways, or are listed as "Not known" on other pages."""
+    if gateways:
+        return trn("{count} is a gateway", "{count} are gateways", gateways)
+    if place.name == NAMES[zone]:
+        return ""
+    unknown = sum(member.zone == "unknown" for member in place.members)
+    if zone == "unknown":
+        return trn("Who can reach it isn't known", "Who can reach them isn't known", unknown)
+    if unknown == len(place.members):
+        return tr("Exposure can't be ruled out")
+    return tr("Exposure can't be ruled out for {count} of them", count=unknown)
 
 
 def _group_by(name_group: Callable[[Entry], str], entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:

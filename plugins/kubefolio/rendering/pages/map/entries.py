@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cached_property
 
 from markupsafe import Markup
@@ -18,7 +18,7 @@ from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_zone
+from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_zone, place_applications
 from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors, name_main_doors
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
 from kubefolio.rendering.pages.map.request_path import Step, list_steps
@@ -103,6 +103,8 @@ class EntryBuilder:
         self._page = page
         self._doors = doors
         self._machine_of = number_machines(seen(world.facts.nodes))
+        places = place_applications((*world.conditions, *world.hidden), has_cluster=world.has_cluster)
+        self._set_apart = {member for zone, place in places.items() for member in place.members if member.zone != zone}
 
     def build(self, *, by_namespace: bool) -> tuple[Entry, ...]:
         """Return all entries; hidden applications are only counted."""
@@ -118,21 +120,31 @@ class EntryBuilder:
         by_place = defaultdict(list)
         for application in self._world.conditions:
             doors = name_main_doors([application]) if application.zone == "unknown" else ""
-            by_place[ZONES.index(application.zone), application.namespace, doors].append(application)
+            is_apart = application in self._set_apart
+            by_place[ZONES.index(application.zone), application.namespace, doors, is_apart].append(application)
         places = sorted(by_place)
         ranked = sorted(places, key=lambda place: (not any(map(_fails, by_place[place])), -len(by_place[place])))
         is_brief = not self._page and len(self._world.conditions) > LARGE_CLUSTER
         shown = set(ranked[: MAX_NAMESPACES_AT_HOME if is_brief else MAX_NAMESPACES])
-        others = defaultdict[Zone, list[Application]](list)
+        others: list[Application] = []
         for number, place in enumerate(places):
             members = by_place[place]
             if place in shown:
                 name = self._world.site.labels.of_namespace(members[0].namespace) or tr("several")
                 yield self._build_group(fill("namespace-{}", number), name, members)
             else:
-                others[members[0].zone] += members
-        for zone, members in others.items():
-            yield self._build_group(fill("others-{}", zone), format_more(len(members)), members)
+                others += members
+        for key, members in self._split_by_place(others):
+            yield self._build_group(fill("others-{}", key), format_more(len(members)), members)
+
+    def _split_by_place(self, applications: Collection[Application]) -> Iterator[tuple[str, list[Application]]]:
+        """Yield the applications that can share an entry, after a key for its ID. No entry spans two places."""
+        for zone in ZONES:
+            in_zone = [application for application in applications if application.zone == zone]
+            if staying := [application for application in in_zone if application not in self._set_apart]:
+                yield zone, staying
+            if apart := [application for application in in_zone if application in self._set_apart]:
+                yield f"{zone}-apart", apart
 
     def _build_group(self, id_: str, name: str, members: Iterable[Application]) -> Entry:
         failing_first = sorted(members, key=lambda member: (not _fails(member), member.short_name))
@@ -144,23 +156,23 @@ class EntryBuilder:
         return Link(format_more(count), relative(self._page, f"{self._world.root}{APPLICATIONS}"))
 
     def _count_hidden(self) -> Iterator[Entry]:
-        for zone in ZONES:
-            if members := tuple(application for application in self._world.hidden if application.zone == zone):
-                yield Entry(
-                    id=f"more-{zone}",
-                    name=format_more(len(members)),
-                    zone=zone,
-                    group="platform",
-                    members=members,
-                    link="",
-                    icon="",
-                    note="",
-                    door=0,
-                    nodes="",
-                    links=(),
-                    path=(Step(tr("Reachable from"), name_zone(self._world.site, zone)),),
-                    states=(State(""),),
-                )
+        for key, members in self._split_by_place(self._world.hidden):
+            zone = members[0].zone
+            yield Entry(
+                id=f"more-{key}",
+                name=format_more(len(members)),
+                zone=zone,
+                group="platform",
+                members=tuple(members),
+                link="",
+                icon="",
+                note="",
+                door=0,
+                nodes="",
+                links=(),
+                path=(Step(tr("Reachable from"), name_zone(self._world.site, zone)),),
+                states=(State(""),),
+            )
 
     def _build_entry(self, id_: str, name: str, members: Sequence[Application], link: str) -> Entry:
         first = members[0]

@@ -47,11 +47,18 @@ def link_applications(world: World, page: str) -> dict[str, Link]:
     links: dict[str, Link] = {}
     for node in seen(world.facts.nodes):
         count = counts[node.name]
-        text = trn("{count} application", "{count} applications", count)
-        if world.facts.pods.gap():
-            text = tr("At least {applications}", applications=text) if count else ""
+        text = _format_count(count, is_partial=bool(world.facts.pods.gap()))
         links[node.name] = Link(text, f"{inventory}?node={quote(node.name, safe='')}" if count else "")
     return links
+
+
+def _format_count(count: int, *, is_partial: bool) -> str:
+    """Return how many applications a node has pods of. Many are on several nodes, so these numbers have no sum."""
+    if not count:
+        return "" if is_partial else trn("{count} application", "{count} applications", count)
+    if is_partial:
+        return trn("Pods of at least {count} application", "Pods of at least {count} applications", count)
+    return trn("Pods of {count} application", "Pods of {count} applications", count)
 
 
 def number_machines(nodes: Sequence[Node]) -> dict[str, int]:
@@ -82,7 +89,7 @@ def list_machines(world: World, applications: Iterable[Application], page: str =
     for number, members in sorted(by_number.items()):
         running = ""
         if not isinstance(world.facts.pods.value, Missing):
-            running = trn("{count} application", "{count} applications", application_counts[number])
+            running = _format_count(application_counts[number], is_partial=bool(world.facts.pods.gap()))
         if len(nodes) > MAX_NAMED_NODES:
             yield Machine(members[0].zone or tr("no zone"), _describe_zone(members), running)
         else:
