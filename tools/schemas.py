@@ -89,7 +89,8 @@ def build_claims() -> Schema:
     fields = {name: {"description": known[name].get("description", ""), **SCALAR} for name in KEYS}
     fields |= {name: {**fields[name], "type": ["string", "object"]} for name in TRANSLATED}
     fields["severity"] = known["severity"]
-    fields["measure"] = {"description": "Its name.", "anyOf": [{"enum": sorted(one.id for one in MEASURES)}, SCALAR]}
+    names = {"enum": sorted(one.id for one in MEASURES)}
+    fields["measure"] = {"description": known["measure"]["description"], "anyOf": [names, SCALAR]}
     claim = {
         "type": "object",
         "properties": fields,

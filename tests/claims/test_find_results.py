@@ -86,7 +86,7 @@ def test_accepted_rows_are_linked_and_then_checked(tmp_path):
     answer(site, "\ny\n")
 
     assert site.read("docs/index.md").endswith(rows.replace("Monthly | May", "<= 31 d | [May](result:restores.age)"))
-    assert "1 passed, 2 without a verdict" in site.succeed("check")
+    assert "Results  1 met, 2 without a verdict" in site.succeed("check")
 
 
 def write_chat_page(tmp_path, title, **options):

@@ -62,7 +62,7 @@ def test_warnings_and_a_kind_that_was_never_permitted_stop_nothing(site):
 @pytest.mark.parametrize(
     ("path", "text", "reason"),
     [
-        ("index.md", "[5 nodes](claim:nodes)", "the page says 5, claims.yml:1 does not"),
+        ("index.md", "[5 nodes](claim:nodes)", "the link to claim 'nodes' says 5, but that claim expects"),
         ("index.md", "[3](measure:nodes.totl)", "docs/index.md: unknown measure 'nodes.totl'. Did you mean"),
         ("index.md", "[gone](nowhere.md)", "nowhere.md"),
         ("evidence.md", "Mine", "a generated page would replace docs/evidence.md"),

@@ -216,6 +216,7 @@ def count_traffic(listed: Listed) -> dict[str, float]:
     hosts = {rule["host"] for one in ingresses for rule in one["spec"].get("rules", []) if "host" in rule}
     hosts |= {host for one in routes for host in one["spec"].get("hostnames", [])}
     policies, claims = listed.of("networkpolicies.networking.k8s.io"), listed.of("persistentvolumeclaims")
+    copiers = ("ReplicationSource", "ReplicationDestination", "DataUpload")
     return {
         "services.total": len(listed.of("services")),
         "routes.total": len(ingresses) + len(routes),
@@ -223,6 +224,10 @@ def count_traffic(listed: Listed) -> dict[str, float]:
         "network_policies.total": len(policies),
         "network_policies.namespaces": len({one["metadata"]["namespace"] for one in policies}),
         "storage.claims": len(claims),
+        "storage.volumes": sum(
+            claim["status"]["phase"] != "Pending" and not any(owner["kind"] in copiers for owner in controllers(claim))
+            for claim in claims
+        ),
         "storage.bound": sum(claim["status"]["phase"] == "Bound" for claim in claims),
         "storage.requested": float(amounts(claim["spec"]["resources"]["requests"]["storage"] for claim in claims)),
     }

@@ -114,3 +114,30 @@ def test_today_is_not_both_missed_and_unknown():
     days = read_days(verdict, past)
     assert days.misses == "missed on 1 of the 2 days with a record"
     assert days.summary == "reached on 1 of 2 days checked"
+
+
+def count(name, value):
+    return Measurement(Measure(name, name, "", lambda _: value), value, (Origin("kubernetes", "", NOON),))
+
+
+@pytest.mark.parametrize(
+    ("earlier", "today", "summary", "misses"),
+    [
+        ([(2, 2), (3, 3)], (4, 4), "reached on 3 of 3 days checked", ""),
+        ([(7, 8), (7, 7)], (7, 7), "reached on 2 of 3 days checked", "met now, but missed on 1 of the 3 days"),
+        ([(1, 1), (0, 0)], (1, 1), "reached on 2 of 3 days checked, 1 not known", ""),
+        ([(7, 8), (8, 8)], (8, Missing("no answer", "failed")), "reached on 1 of 3 days", "missed on 1 of the 3"),
+    ],
+)
+def test_each_day_of_all_is_judged_by_its_own_total(earlier, today, summary, misses):
+    past = [
+        State(NOON - timedelta(days=len(earlier) - index), measures={"a.part": part, "a.total": total})
+        for index, (part, total) in enumerate(earlier)
+    ]
+    measured = {"a.part": count("a.part", today[0]), "a.total": count("a.total", today[1])}
+    claim = Claim("a", "A", Place("a.md", 1), "a.part/a.total", "all")
+    (verdict,) = check_claims(Ledger((claim,)), measured)
+    days = read_days(verdict, past)
+    assert days.summary.startswith(summary)
+    assert days.misses.startswith(misses)
+    assert bool(days.misses) == bool(misses)

@@ -1,21 +1,22 @@
 """Check claims against measures."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from math import inf
 from typing import Literal
 
-from kubefolio.claims.expectation import build_test, parse_amount, parse_terms
+from kubefolio.claims.expectation import build_test, is_all, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger, refuse
 from kubefolio.claims.targets import settle_target
+from kubefolio.claims.totals import add_total, check_total, explain_no_total, explain_undecidable
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message, use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
-from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.measure_name import parse_measure_name, split_total
 from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
@@ -66,33 +67,61 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[V
 
 
 def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
-    taken = find_measure(claim, measured) if claim.typed else None
-    return settle_target(claim, taken.measure.unit) if taken else claim
+    taken = find_measure(claim, measured) if claim.measure else None
+    if taken is None:
+        return claim
+    if not is_all(claim.expect) or taken.measure.unit == "text":
+        return settle_target(claim, taken.measure.unit) if claim.typed else claim
+    if claim.is_target and not claim.names[1:]:  # earlier releases built such a site
+        claim = replace(claim, remark=explain_no_total(claim))
+    return replace(claim, expects_all=True)
 
 
 def find_measure(claim: Claim, measured: Mapping[str, Measurement]) -> Measurement | None:
-    """Return the measure of a claim, or its form for the claim's window (`name.30d`)."""
-    return (measured.get(_add_window(claim)) if claim.window else None) or measured.get(claim.measure)
+    """Return the measure of a claim, or its form for the claim's window (`name.30d`). Of `part/total`, the part."""
+    part, _ = split_total(claim.measure)
+    return _look_up(part, claim.window, measured)
 
 
-def _add_window(claim: Claim) -> str:
-    name = parse_measure_name(claim.measure)
-    return str(name._replace(id=f"{name.id}.{claim.window}"))
+def _find_total(claim: Claim, measured: Mapping[str, Measurement]) -> Measurement | None:
+    _, total = split_total(claim.measure)
+    return _look_up(total, claim.window, measured) if total else None
+
+
+def _look_up(name: str, window: str, measured: Mapping[str, Measurement]) -> Measurement | None:
+    return (measured.get(_add_window(name, window)) if window else None) or measured.get(name)
+
+
+def _add_window(name: str, window: str) -> str:
+    parts = parse_measure_name(name)
+    return str(parts._replace(id=f"{parts.id}.{window}"))
 
 
 def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[str]:
     if claim.stated:
         return
+    part_name, total_name = split_total(claim.measure)
     taken = find_measure(claim, measured)
-    if taken is None:
-        yield f"{claim.place}: {explain_unknown(claim.measure, measured)}"
+    total = _find_total(claim, measured)
+    if taken is None or (total_name and total is None):
+        yield f"{claim.place}: {explain_unknown(total_name if taken else part_name, measured)}"
         return
-    if claim.window and _add_window(claim) not in measured and not taken.measure.window:
-        yield f"{claim.place}: {claim.id}: '{claim.measure}' has no time window. Remove 'window'"
+    if claim.window and _add_window(part_name, claim.window) not in measured and not taken.measure.window:
+        yield f"{claim.place}: {claim.id}: '{part_name}' has no time window. Remove 'window'"
     try:
-        build_test(parse_terms(claim.expect), taken.measure.unit, claim.tolerance)
+        _check_expectation(claim, taken, total)
     except ValueError as error:
         yield f"{claim.place}: {claim.says if claim.is_result else claim.id}: {error}"
+
+
+def _check_expectation(claim: Claim, taken: Measurement, total: Measurement | None) -> None:
+    """Raise ValueError if a claim's expectation doesn't fit its measure."""
+    if total:
+        check_total(claim, taken, total)
+    elif claim.expects_all and not claim.is_target:
+        raise ValueError(explain_no_total(claim))
+    expect = ">= 0" if claim.expects_all else claim.expect  # any total will do to try the tolerance
+    build_test(parse_terms(expect), taken.measure.unit, claim.tolerance)
 
 
 def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
@@ -100,12 +129,22 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
         return Verdict(claim, "stated", claim.stated)
     taken = find_measure(claim, measured)
     assert taken  # noqa: S101  # looked for above
+    if total := _find_total(claim, measured):
+        taken = add_total(claim, taken, total)
+    if claim.expects_all and taken.total:
+        claim = replace(claim, expect=f">= {taken.total.value}")
     if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss
         taken = replace(taken, doubt="")
+    return _judge_value(claim, taken)
+
+
+def _judge_value(claim: Claim, taken: Measurement) -> Verdict:
     if isinstance(taken.value, Missing):
         return Verdict(claim, "cannot-tell", taken.value.missing, taken)
     if taken.gap:
         return Verdict(claim, "cannot-tell", taken.gap.missing, taken)
+    if claim.expects_all and (reason := explain_undecidable(taken)):
+        return Verdict(claim, "cannot-tell", reason, taken)
     if short := _covers_less(claim, taken):
         return _judge_part(claim, taken, short)
     if taken.bounds:
@@ -210,6 +249,17 @@ def find_other_numbers(words: str, claim: Claim) -> tuple[str, ...]:
     return tuple(number for number in written if number not in known)
 
 
+def describe_other_numbers(numbers: Iterable[str], claim: Claim) -> str:
+    """Return a warning about the numbers in a link's text that its claim lacks."""
+    kind = "target" if claim.is_target else "claim"
+    expected = "all" if claim.expects_all else claim.expect
+    content = f"expects {expected}" if expected else f'says "{claim.says}"'
+    return (
+        f"the link to {kind} '{claim.id}' says {', '.join(numbers)}, but that {kind} {content} ({claim.place}). "
+        "Correct one of them"
+    )
+
+
 def describe(verdict: Verdict) -> str:
     claim = verdict.claim
     taken = verdict.taken
@@ -222,4 +272,5 @@ def describe(verdict: Verdict) -> str:
     failed = "was missed" if claim.is_target or claim.is_result else "failed"
     passed = "passed so far" if verdict.is_so_far else "passed"
     word = passed if verdict.outcome == "holds" else failed
-    return f"{head} {word}: expected {claim.expect}, found {plain(taken.text)} ({taken.measure.id})"
+    expected = "all" if claim.expects_all else claim.expect
+    return f"{head} {word}: expected {expected}, found {plain(taken.text)} ({taken.measure.id})"

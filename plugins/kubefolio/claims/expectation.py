@@ -1,4 +1,7 @@
-"""The expectations of claims: `>= 30`, `>= 99.9 %`, `in [a, b]`, `contains x`, `>= 1.34, < 1.36`, `~ 1.34`.
+"""What claims, targets and results expect: `>= 30`, `under 5 min`, `all`, `in [a, b]`, `contains x`, `~ 1.34`.
+
+Only a value without an operator depends on its place: a claim expects exactly that, a target at least that
+(`assume_minimum`), and a row of results must say which (`results.read_target`).
 
 Versions in a cluster look like `v1.34.6+k3s1` or `Talos (v1.13.4)`. Only numbers and pre-releases are compared.
 """
@@ -21,6 +24,14 @@ _AND = re.compile(r"(?<!\d),|,(?!\d)")
 """A comma that isn't part of a number."""
 _SIGNS = {"≥": ">=", "=>": ">=", "> =": ">=", "≤": "<=", "=<": "<=", "< =": "<=", "≠": "!=", "<>": "!=", "=": "=="}
 _OTHER_SIGN = re.compile(rf"(^|, ?)({'|'.join(_SIGNS)})(?!=)")
+_IN_WORDS = {
+    "<=": r"at most|max(imum|\.)?|up to|within|no more than|no más de|como (mucho|máximo)|máx(imo|\.)?|hasta",
+    "<": r"under|below|(less|fewer) than|menos de|(inferior|menor) (a|de|que)",
+    ">=": r"at least|no (less|fewer) than|no menos de|min(imum|\.)?|al menos|(como )?mín(imo|\.)?",
+    ">": r"over|above|(more|greater) than|más de|(superior|mayor) (a|de|que)",
+}
+_AFTERWARDS = {"<=": r"or (less|fewer)|o menos|max\.?", ">=": r"or more|o más"}
+_ALL = re.compile(r"(?:[=>]= ?)?(?:all|tod[oa]s)", re.IGNORECASE)
 _ORDER: dict[str, Callable[[Decimal, Decimal], bool]] = {
     ">=": operator.ge,
     "<=": operator.le,
@@ -42,11 +53,26 @@ class Term:
 
 
 def spell_expectation(text: str) -> str:
-    """Return an expectation in its usual spelling: `≥ 99,9 %` as `>= 99.9 %`, and `30+` as `>= 30`."""
+    """Return an expectation in its usual spelling: `≥ 99,9 %` as `>= 99.9 %`, and `30+` or `at least 30` as `>= 30`."""
     text = tidy(text.strip().strip("“”„"))
     text = _OTHER_SIGN.sub(lambda sign: sign[1] + _SIGNS[sign[2]], text)
     text = re.sub(r"^(\d[\d.,]* ?[^\W\d]*%?) ?\+( ?%)?$", r">= \1\2", text)
+    for sign, words in _IN_WORDS.items():
+        text = re.sub(rf"^(?:{words}) (?=\d)", f"{sign} ", text, flags=re.IGNORECASE)
+    for sign, words in _AFTERWARDS.items():
+        text = re.sub(rf"^(\d.*) (?:{words})$", rf"{sign} \1", text, flags=re.IGNORECASE)
     return re.sub(r"(?<=\d),(?=\d+ ?%)", ".", text)
+
+
+def assume_minimum(text: str) -> str:
+    """Return a target as an expectation, in which a number alone is a minimum."""
+    text = spell_expectation(text)
+    return f">= {text}" if text[:1].isdigit() else text
+
+
+def is_all(text: str) -> bool:
+    """Return whether an expectation is that a part equals its total."""
+    return bool(_ALL.fullmatch(spell_expectation(text)))
 
 
 def parse_terms(text: str) -> tuple[Term, ...]:

@@ -19,6 +19,7 @@ from kubefolio.core.page_text import blank_code_blocks
 from kubefolio.core.spelling import spell_duration, suggest
 from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
+from kubefolio.facts.measure_name import list_names
 
 Severity = Literal["fail", "warn"]
 
@@ -51,7 +52,9 @@ class Claim:
     says: str
     place: Place
     measure: str = ""
+    """Name of a measure, or `part/total`."""
     expect: str = ""
+    """Like `>= 30`, `at most 3`, or `all` of a total."""
     window: str = ""
     """How much time the measure must cover, as in `30d`."""
     tolerance: str = ""
@@ -71,6 +74,13 @@ class Claim:
     """The target of such a row."""
     remark: str = ""
     """For the owner: how an ambiguous target was read."""
+    expects_all: bool = False
+    """Whether it was written with `all`. Once it's checked, `expect` has today's total."""
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """Its measure, followed by the total if it has one."""
+        return list_names(self.measure)
 
     @property
     def sentence(self) -> str:
@@ -87,7 +97,7 @@ class Claim:
         return next((text for name, language, text in self.translations if (name, language) == (key, code)), otherwise)
 
 
-_NOT_KEYS = ("place", "translations", "is_target", "is_result", "typed", "remark")
+_NOT_KEYS = ("place", "translations", "is_target", "is_result", "typed", "remark", "expects_all")
 KEYS = tuple(field.name for field in fields(Claim) if field.name not in _NOT_KEYS)
 _ID = re.compile(r"[a-z0-9]+([._-][a-z0-9]+)*")
 TRANSLATED = ("says", "stated")
@@ -116,8 +126,12 @@ class Ledger:
     def about(self, cluster: str) -> Ledger:
         """Return the claims about one of several clusters (`home/nodes.total`), without its name."""
         prefix = f"{cluster}/"
-        own = (claim for claim in self.claims if claim.measure.startswith(prefix))
-        return Ledger(tuple(replace(claim, measure=claim.measure.removeprefix(prefix)) for claim in own))
+        own = []
+        for claim in self.claims:
+            if claim.names and all(name.startswith(prefix) for name in claim.names):
+                measure = "/".join(name.removeprefix(prefix) for name in claim.names)
+                own.append(replace(claim, measure=measure))
+        return Ledger(tuple(own))
 
 
 NO_CLAIMS = Ledger()
@@ -223,6 +237,11 @@ def _check_severity(severity: str) -> str:
     return severity.lower()
 
 
+def spell_measure_name(name: str) -> str:
+    """Return the name of a measure in its usual spelling."""
+    return name.strip().lower()
+
+
 def _check_expectation(text: str) -> str:
     parse_terms(text)
     return spell_expectation(text)
@@ -230,7 +249,7 @@ def _check_expectation(text: str) -> str:
 
 _CHECKS: Mapping[str, Callable[[str], str]] = {
     "id": _check_id,
-    "measure": lambda name: name.strip().lower(),
+    "measure": spell_measure_name,
     "expect": _check_expectation,
     "window": spell_duration,
     "severity": _check_severity,

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, takewhile
 
-from kubefolio.claims.expectation import parse_terms, spell_expectation
+from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
 from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import ENGLISH, mark
@@ -24,7 +24,8 @@ _RULE = re.compile(r"[\s>]*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*")
 """The line below a table's headings."""
 _BAR = re.compile(r"(?<!\\)\|")
 _MARKUP = re.compile(
-    r"""</?[a-zA-Z][^>]*> | \]\([^)]*\) | [\[`\\]  # tags, links, code and escapes
+    r"""</?[a-zA-Z][^>]*> | \]\([^)]*\) | [`\\]  # tags, ends of links, code and escapes
+    | (?<!\bin\ )\[ | \[(?![^\]]*\](?!\())  # starts of links, but not the list in `in [3, 5]`
     | (?<!\d\.)\* | (?<!\w)_+ | _+(?!\w)  # emphasis, but not as in 1.34.*
     | \{\{.*?\}\} | (?<!\w):[a-z][\w+-]*:  # macros and icons
     """,
@@ -34,13 +35,6 @@ _TARGET = re.compile(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\
 _STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
 _HIGH_SHARE = re.compile(r"(100|9\d)(\.\d+)? ?%")
 _COMPARISON = re.compile(r"[<>=!~]|in ?\[|contains ")
-_IN_WORDS = {
-    "<=": r"at most|max(imum|\.)?|up to|within|no more than|no más de|como (mucho|máximo)|máx(imo|\.)?|hasta",
-    "<": r"under|below|(less|fewer) than|menos de|(inferior|menor) (a|de|que)",
-    ">=": r"at least|no (less|fewer) than|no menos de|min(imum|\.)?|al menos|(como )?mín(imo|\.)?",
-    ">": r"over|above|(more|greater) than|más de|(superior|mayor) (a|de|que)",
-}
-_AFTERWARDS = {"<=": r"or (less|fewer)|o menos|max\.?", ">=": r"or more|o más"}
 _AMOUNT = re.compile(r"[\d.,]+ ?[^\d\s+-]*")
 _BRACKETS = re.compile(r" \[([^\W\d]+|%)\]$")
 _UNIT = re.compile(r"(?:[(\[,/]|\b[ie]n ) ?(?:[ie]n )?([^\W\d]+|%)\.? ?[)\]]?$|(%)$")
@@ -114,10 +108,8 @@ def find_units(*titles: str) -> tuple[str, ...]:
 def read_target(cell: str, units: Sequence[str] = ()) -> str:
     """Return the expectation in a cell, or raise ValueError. A high share alone is a minimum."""
     target = spell_expectation(strip_markup(cell))
-    for sign, words in _IN_WORDS.items():
-        target = re.sub(rf"^(?:{words}) (?=\d)", f"{sign} ", target, flags=re.IGNORECASE)
-    for sign, words in _AFTERWARDS.items():
-        target = re.sub(rf"^(\d.*) (?:{words})$", rf"{sign} \1", target, flags=re.IGNORECASE)
+    if is_all(target):
+        return target
     if "%" in units and _HIGH_SHARE.fullmatch(share := spell_expectation(f"{target} %")):
         target = share
     if _HIGH_SHARE.fullmatch(target):

@@ -6,6 +6,7 @@ import os
 import re
 import sys
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_pro
 from kubefolio.cli.terminal.output import Finding, Level, count, exit_code, show, working
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
+from kubefolio.core.errors import LedgerError
 from kubefolio.core.front_matter import find_front_mistakes
 from kubefolio.core.owner_file import suggest
 from kubefolio.core.page_text import BEFORE_TARGET, blank_code
@@ -177,19 +179,14 @@ def _find_broken_pages() -> Iterator[Finding]:
 
 
 def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Finding]:
-    """Yield unknown names in pages, the number of true claims, and a finding for each other one."""
+    """Yield unknown names in pages, how many claims, targets and results are true, and a finding for each other one."""
     targets = claim_targets(site.profile, site.prose.measured, site.catalogue)
     yield from _find_unknown_references({claim.id for claim in (*site.claims.claims, *targets.claims)}, site)
     verdicts = check_claims(site.claims, site.prose.measured)
-    if not verdicts:
-        number = count_proposals()
-        some = f". {count(number, 'sentence')} could have one: kubefolio check --suggest" if number else ""
-        yield Finding("skipped", f"none yet{some}", "Claims")
-        return
-    passed = sum(judged.outcome == "holds" for judged in verdicts)
-    undecided = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
-    if passed or undecided:
-        yield Finding("ok", f"{passed} passed" + (f", {undecided} without a verdict" if undecided else ""), "Claims")
+    yield from _count_claims([verdict for verdict in verdicts if not verdict.claim.is_result])
+    with suppress(LedgerError):  # the trial build reports it, with its line
+        yield from _count_met(check_claims(targets, site.prose.measured), "Targets")
+    yield from _count_met([verdict for verdict in verdicts if verdict.claim.is_result], "Results")
     obstacles = Obstacles(site, is_private=is_private)
     for verdict in verdicts:
         if verdict.claim.remark:
@@ -199,6 +196,32 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
             yield _describe(verdict, "error" if verdict.stops else "warning", "\n".join(lines))
         elif verdict.outcome == "cannot-tell" and _has_failed(verdict, site):
             yield _describe(verdict, "unverified", f"Not verified: {verdict.reason}.")
+
+
+def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
+    if not verdicts:
+        number = count_proposals()
+        some = f". {count(number, 'sentence')} could have one: kubefolio check --suggest" if number else ""
+        yield Finding("skipped", f"none yet{some}", "Claims")
+        return
+    passed = sum(judged.outcome == "holds" for judged in verdicts)
+    undecided = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
+    if passed or undecided:
+        yield Finding("ok", f"{passed} passed" + (f", {undecided} without a verdict" if undecided else ""), "Claims")
+
+
+def _count_met(verdicts: Collection[Verdict], topic: str) -> Iterator[Finding]:
+    """Yield how many targets or results are met. A missed one doesn't fail the check."""
+    if not verdicts:
+        return
+    met = sum(verdict.outcome == "holds" for verdict in verdicts)
+    missed = sum(verdict.outcome == "fails" for verdict in verdicts)
+    counts = [f"{met} met"]
+    if missed:
+        counts.append(f"{missed} missed")
+    if undecided := len(verdicts) - met - missed:
+        counts.append(f"{undecided} without a verdict")
+    yield Finding("skipped" if missed else "ok", ", ".join(counts), topic)
 
 
 def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator[Finding]:
@@ -222,7 +245,7 @@ def _has_failed(verdict: Verdict, site: OwnSite) -> bool:
     assert verdict.taken  # noqa: S101  # only stated claims have no measurement
     value = verdict.taken.value
     if value == NOT_LISTED:
-        name = parse_measure_name(verdict.claim.measure)
+        name = parse_measure_name(verdict.claim.names[0])
         return site.measured.open_names().is_in_doubt(name.application, name.cluster)
     return value.cause == "failed" if isinstance(value, Missing) else bool(verdict.taken.doubt)
 
@@ -231,6 +254,8 @@ def _compare(verdict: Verdict) -> str:
     assert verdict.taken  # noqa: S101  # as above
     terms = parse_terms(verdict.claim.expect)
     expected = " and ".join(f"{WORDS[term.operator]}{' or '.join(term.operands)}" for term in terms)
+    if verdict.claim.expects_all:
+        expected = "all"
     return f"{verdict.taken.measure.title}: expected {expected}, found {verdict.taken.text}."
 
 

@@ -39,6 +39,14 @@ def _count(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], facts: FactSe
 
 MEASURES = (
     Measure(
+        "storage.volumes",
+        "Volumes with data",
+        "Volume claims that can have a backup. Pending claims and the working copies of VolSync and Velero "
+        "don't count.",
+        lambda facts: sum(claim.holds_own_data for claim in facts.volume_claims.known),
+        adds_up=True,
+    ),
+    Measure(
         "storage.backed_up",
         "Volumes backed up",
         "Volumes with a completed backup, however old. A snapshot on the volume's own disks doesn't count.",

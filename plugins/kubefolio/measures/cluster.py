@@ -201,6 +201,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
 
     capacity = of_nodes("capacity")
     allocatable = of_nodes("allocatable")
+    noun = title if title.isupper() else title.lower()
     threads = " Hardware threads, not physical cores." if resource == "cpu" else ""
     return (
         Measure(
@@ -233,7 +234,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
         Measure(
             f"{resource}.requested_share",
             f"{title} requested of allocatable",
-            f"{resource}.requested divided by {resource}.allocatable.",
+            f"The share of the nodes' allocatable {noun} that pods request.",
             lambda facts: share(requested(facts), allocatable(facts)),
             "ratio",
         ),

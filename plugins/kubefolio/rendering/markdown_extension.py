@@ -24,7 +24,7 @@ from markdown.treeprocessors import Treeprocessor
 from markupsafe import Markup
 
 from kubefolio.claims import Verdict
-from kubefolio.claims.check import find_other_numbers
+from kubefolio.claims.check import describe_other_numbers, find_other_numbers
 from kubefolio.core.errors import PageError
 from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
@@ -138,8 +138,7 @@ class Prose:
             return str(words)
         words = words or encode(verdict.claim.sentence)
         if other := find_other_numbers(words.striptags(), verdict.claim):
-            numbers = ", ".join(other)
-            self.warnings.append(f"claim {name!r}: the page says {numbers}, {verdict.claim.place} does not")
+            self.warnings.append(describe_other_numbers(other, verdict.claim))
         if not mention.may_link:
             return words
         return self.adapt(render_claim(self._word(verdict), words, page, with_caveat=False), page)

@@ -7,7 +7,8 @@ target was reached.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubefolio.claims import Verdict
@@ -16,11 +17,13 @@ from kubefolio.claims.expectation import Answer, build_test, parse_terms
 from kubefolio.claims.ledger import Claim
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, trn
-from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.base import Missing
+from kubefolio.facts.measure_name import parse_measure_name, split_total
 from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range
 from kubefolio.facts.past.history import State
 from kubefolio.measures.base import Bounds, ListDays, Measure, Measurement, format_value
 from kubefolio.measures.days import find_range
+from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.sparkline import EDGE, HEIGHT
 
 DAYS = 30
@@ -55,11 +58,39 @@ def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
     taken = verdict.taken
     if not (taken and taken.observed_at) or taken.measure.unit == "text":
         return None
-    claim = verdict.claim
-    unit = taken.measure.unit
     first_day = taken.observed_at.toordinal() - _TODAY
+    if verdict.claim.expects_all:
+        return _read_days_of_all(verdict, taken, first_day, tuple(past))
     # Uptime and traffic have records of whole days. Other measures are only known from what each build saw.
     ranges = _list_own_ranges(taken.list_days, first_day) if taken.list_days else _list_ranges(taken, first_day, past)
+    return _chart_days(verdict, taken, ranges)
+
+
+def _read_days_of_all(verdict: Verdict, part: Measurement, first_day: int, past: Sequence[State]) -> Days | None:
+    """Return the chart of a part's share of its total. Each day is judged by the total that it had."""
+    part_name, total_name = split_total(verdict.claim.measure)
+    if not total_name or parse_measure_name(total_name).cluster != parse_measure_name(part_name).cluster:
+        return None
+    # If today's total isn't known, the history still has the earlier ones.
+    total = part.total or Measurement(replace(part.measure, id=total_name), Missing(NO_DATA), ())
+    parts = _list_ranges(part, first_day, past)
+    totals = _list_ranges(total, first_day, past)
+    shares = {day: _divide(seen, totals.get(day, DayRange())) for day, seen in parts.items()}
+    as_share = replace(part, measure=replace(part.measure, unit="ratio"), list_days=None)
+    return _chart_days(replace(verdict, claim=replace(verdict.claim, expect="== 100 %")), as_share, shares)
+
+
+def _divide(part: DayRange, total: DayRange) -> DayRange:
+    """Return a day's shares. The history doesn't say which values came together, so the bounds allow for any."""
+    if not (_has_value(part) and _has_value(total)) or total.low <= 0:
+        return DayRange()
+    shares = (part.least / total.least, part.most / total.most)
+    return DayRange(min(shares), max(shares), part.low / total.high, part.high / total.low)
+
+
+def _chart_days(verdict: Verdict, taken: Measurement, ranges: Mapping[int, DayRange]) -> Days | None:
+    claim = verdict.claim
+    unit = taken.measure.unit
     with_value = {day: seen for day, seen in ranges.items() if _has_value(seen)}
     is_on_target = build_test(parse_terms(claim.expect), unit, claim.tolerance)
     values = {day: _pick_worst(seen, is_on_target, claim) for day, seen in with_value.items() if day >= 0}

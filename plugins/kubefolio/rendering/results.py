@@ -165,6 +165,8 @@ def _has_target(claim: Claim, target: str) -> bool:
 
 def _spell_target(claim: Claim, typed: str, unit: str) -> str:
     """Return a target in the owner's words, with the direction and the unit that were read into it."""
+    if claim.expects_all:
+        return typed
     if claim.remark or (typed[:1].isdigit() and "+" not in typed):
         read = _use_signs(claim.expect)
         return read if unit == "text" else _DECIMAL_POINT.sub(localise("."), read)

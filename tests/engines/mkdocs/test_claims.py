@@ -123,7 +123,8 @@ def test_page_text_that_contradicts_its_claim_stops_a_strict_build(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     build_site(write(tmp_path, "# A\n\n[5 nodes](claim:nodes)\n", NODES))
-    assert lines(caplog, logging.WARNING) == ["docs/about.md: claim 'nodes': the page says 5, claims.yml:1 does not"]
+    problem = "the link to claim 'nodes' says 5, but that claim expects == 3 (claims.yml:1). Correct one of them"
+    assert lines(caplog, logging.WARNING) == [f"docs/about.md: {problem}"]
 
 
 @pytest.mark.slow

@@ -34,3 +34,17 @@ def test_a_measure_that_could_not_be_read_says_why() -> None:
     site = replace(SITE, shown=("pods.total",))
     page = next(str(file.content) for file in render(scenario("missing"), site) if file.path == "evidence/index.md")
     assert "not measuredthe source did not answer" in seen(page).text
+
+
+def test_a_target_keeps_its_direction() -> None:
+    ledger = """
+- {id: a, says: some nodes, measure: nodes.total, expect: ">= 1"}
+- {id: b, says: few nodes, measure: nodes.total, expect: "<= 5"}
+- {id: c, says: in Git, measure: gitops.share, expect: ">= 10 %"}
+- {id: d, says: all ready, measure: nodes.ready/nodes.total, expect: all}
+"""
+    files = render(scenario("healthy"), SITE, parse_ledger(ledger, "claims.yml"))
+    text = seen(next(str(file.content) for file in files if file.path == "evidence/index.md")).text
+    for words in ("3, target at least 1", "3, target at most 5", "target at least 10%", " of 3, target all"):
+        assert words in text
+    assert "The total: All Node objects." in text

@@ -134,15 +134,15 @@ def with_targets(name: str) -> World:
 def test_a_target_has_its_verdict_and_total() -> None:
     goals = list_goals(with_targets("healthy"), parse_profile({"targets": TARGETS}), "", lambda _: None)
     assert [(one.title, one.whole, one.target) for one in goals[:2]] == [
-        ("Nodes ready", "3", "3"),
+        ("Nodes ready", "3", "all"),
         ("In Git", "", "100%"),
     ]
     assert count_goals(goals).startswith(("Two targets. ", "Three targets. "))
 
 
-def test_a_target_with_a_total_of_zero_is_left_out() -> None:
+def test_a_target_with_a_total_of_zero_stays_without_a_verdict() -> None:
     goals = list_goals(with_targets("empty"), parse_profile({"targets": TARGETS}), "", lambda _: None)
-    assert "Nodes ready" not in [one.title for one in goals]
+    assert (goals[0].title, goals[0].state.text) == ("Nodes ready", "Can't tell")
 
 
 def test_applications_have_their_everyday_name() -> None:

@@ -6,6 +6,7 @@ from typing import Any
 
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.core.page_text import BEFORE_TARGET, CONTAINERS, blank_code, blank_todos, list_macros
+from kubefolio.facts.measure_name import list_names
 from kubefolio.pipeline.own_pages.written import split_front
 
 _NAME = r"""(?::\s*|\(\s*["'])(?P<name>[a-z][\w./@-]*\w)"""
@@ -34,8 +35,10 @@ def _is_used(label: str | None, prose: str) -> bool:
 
 def _list_texts(value: object, key: object = None) -> Iterator[str]:
     """Yield the texts in front matter, where a `measure` key is as good as a link."""
-    if isinstance(value, str):
-        yield f"[](measure:{value})" if key == "measure" else value
+    if isinstance(value, str) and key == "measure":
+        yield from (f"[](measure:{name})" for name in list_names(value))
+    elif isinstance(value, str):
+        yield value
     elif isinstance(value, dict | list):
         for inner_key, inner in value.items() if isinstance(value, dict) else enumerate(value):
             yield from _list_texts(inner, inner_key)

@@ -89,7 +89,7 @@ def _list_named(settings: Settings, config_file: Path) -> Collection[str]:
     with suppress(LedgerError):  # a build reports it
         config = read_config(config_file)
         names.update(*(find_measures(text, config, settings.engine) for _, text in read_pages(config_file)))
-        names.update(claim.measure for claim in read_claims(config_file, settings.claims).claims)
+        names.update(*(claim.names for claim in read_claims(config_file, settings.claims).claims))
     return names
 
 

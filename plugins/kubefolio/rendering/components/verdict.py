@@ -53,18 +53,27 @@ def evidence_of(id_: str, page: str) -> str:
     return relative(page, f"{EVIDENCE}#{anchor(id_)}")
 
 
-def format_target(verdict: Verdict) -> str:
-    """Return what a claim expects in the reader's language: `99.9%`, `at most 3`."""
+def format_target(verdict: Verdict, *, is_brief: bool = False) -> str:
+    """Return what a claim expects in the reader's language: `at least 99.9%`, `at most 3`, `all`.
+
+    With `is_brief`, a share's minimum is only the number, as in an SLO.
+    """
     claim = verdict.claim
     taken = verdict.taken
+    if claim.expects_all:
+        return tr("all")
     term, *more = parse_terms(claim.expect)
     if taken is None or more or term.operator not in (">=", "<=", "==", "~"):
         return claim.expect
-    if taken.measure.unit == "text":
-        return claim.expect if term.operator == "<=" else term.operands[0]
-    amount = parse_amount(term.operands[0], taken.measure.unit)
-    text = format_threshold(float(amount), taken.measure.unit)
-    return tr("at most {amount}", amount=text) if term.operator == "<=" else text
+    unit = taken.measure.unit
+    amount = term.operands[0]
+    if unit != "text":
+        amount = format_threshold(float(parse_amount(amount, unit)), unit)
+    if term.operator == "<=":
+        return tr("at most {amount}", amount=amount)
+    if term.operator == ">=" and not (is_brief and unit == "ratio"):
+        return tr("at least {amount}", amount=amount)
+    return amount
 
 
 def list_sources(taken: Measurement) -> str:

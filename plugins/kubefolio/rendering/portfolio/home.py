@@ -23,7 +23,7 @@ from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, DEL
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, word_verdict
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
-from kubefolio.rendering.portfolio.profile import ALL, Profile, Target
+from kubefolio.rendering.portfolio.profile import Profile, Target
 from kubefolio.rendering.portfolio.projects import FindPage, Project, Status, read_status
 
 MAX_TARGETS = 4
@@ -75,8 +75,8 @@ class Goal:
 
     @property
     def number(self) -> Measurement:
-        """The measurement without its remark, which a tile shows in smaller type."""
-        return replace(self.taken, qualifier="", scope="")
+        """The measurement without its total and its remark, which a tile shows in smaller type."""
+        return replace(self.taken, qualifier="", scope="", total=None)
 
 
 def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tuple[Goal, ...]:
@@ -84,8 +84,7 @@ def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tup
     verdicts = {verdict.claim.measure: verdict for verdict in world.verdicts if verdict.claim.is_target}
     goals = []
     for target in profile.targets:
-        measure, _ = target.names
-        verdict = verdicts.get(measure) or verdicts.get(f"{profile.cluster}/{measure}")
+        verdict = verdicts.get(target.measure) or verdicts.get(f"{profile.cluster}/{target.measure}")
         if verdict is None:
             continue
         goal = _goal(world, target, verdict, page, find)
@@ -96,9 +95,8 @@ def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tup
 
 def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindPage) -> Goal:
     taken = verdict.taken
-    expect = format_target(verdict)
     assert taken  # noqa: S101  # a target has a measure
-    why, address = _explain(world, target, taken)
+    why, address = _explain(world, taken, expects_all=verdict.claim.expects_all)
     explained = find(target.page) if target.page else None
     if explained and explained.title:
         why = why or explained.title
@@ -106,9 +104,9 @@ def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindP
     return Goal(
         title=verdict.claim.sentence,
         taken=taken,
-        whole=expect if target.target == ALL and not isinstance(taken.value, Missing) else "",
+        whole=taken.total.amount if taken.total else "",
         state=word_verdict(verdict),
-        target=expect,
+        target=format_target(verdict, is_brief=True),
         evidence=evidence_of(verdict.claim.id, page),
         trend=trend[0] if (trend := world.trends.find(taken)) else "",
         why=why,
@@ -116,7 +114,7 @@ def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindP
     )
 
 
-def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str]:
+def _explain(world: World, taken: Measurement, *, expects_all: bool) -> tuple[str, str]:
     """Return a short explanation of a number, or an empty text, and the URL of the page with details."""
     _, id_, application = parse_measure_name(taken.measure.id)
     if application:
@@ -132,12 +130,11 @@ def _explain(world: World, target: Target, taken: Measurement) -> tuple[str, str
         # What isn't managed through Git is part of the audit.
         missed = unmanaged if isinstance(unmanaged, int) and world.site.shows_audit else 0
         return _link_to_missed(world, missed, f"{world.root}{DELIVERY}")
-    if target.target == ALL and isinstance(taken.value, int):  # such as "all nodes are ready"
-        _, total_name = target.names
-        total = world.measured.get(total_name, taken)
-        missed = total.value - taken.value if isinstance(total.value, int) else 0
+    total = taken.total
+    if expects_all and total and isinstance(taken.value, int):  # such as "all nodes are ready"
+        missed = max(0, total.value - taken.value) if isinstance(total.value, int) and not taken.gap else 0
         # Applications that are scaled to zero or suspended miss no target, but explain why the total looks too low.
-        stopped = _count_stopped(world, total) if total_name == "applications.active" else 0
+        stopped = _count_stopped(world, total) if total.measure.id == "applications.active" else 0
         if stopped and not missed:
             return trn("{count} more is stopped", "{count} more are stopped", stopped), f"{world.root}{APPLICATIONS}"
         return _link_to_missed(world, missed, _find_list(world, taken, missed))

@@ -13,6 +13,7 @@ import yaml
 from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
+from kubefolio.claims.expectation import assume_minimum
 from kubefolio.claims.ledger import Claim, Place
 from kubefolio.core.errors import PageError
 from kubefolio.core.frozen import frozen
@@ -21,6 +22,7 @@ from kubefolio.core.spelling import read_time
 from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, line_of
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.measure_name import split_total
 from kubefolio.measures.availability import Objective, read_window
 from kubefolio.measures.base import describe_minutes
 from kubefolio.rendering.components.encode import encode, fill
@@ -256,14 +258,18 @@ def _judge(world: World, promise: Promise, page: str) -> FollowUp:
     """
     if not promise.measure:
         return FollowUp(State(tr("Done"), "good"), encode(tr("My word, no check")), promise.what)
-    targets = (claim for claim in world.ledger.claims if claim.is_target and claim.measure == promise.measure)
-    site_wide = next(targets, None)
-    expect = f">= {promise.target}" if promise.target[:1].isdigit() else promise.target
-    expect = expect or (site_wide.expect if site_wide else "")
-    if not expect and promise.measure in world.measured:  # the site's target was removed
-        proof = render_measure(world.measured[promise.measure], page)
+    targets = (claim for claim in world.ledger.claims if claim.is_target)
+    site_wide = next((claim for claim in targets if promise.measure in (claim.measure, claim.names[0])), None)
+    measure = promise.measure
+    expect = assume_minimum(promise.target)
+    if site_wide and not expect:
+        measure = site_wide.measure  # with its total
+        expect = site_wide.expect
+    part, _ = split_total(measure)
+    if not expect and part in world.measured:  # the site's target was removed
+        proof = render_measure(world.measured[part], page)
         return FollowUp(state_of_verdict("cannot-tell"), proof, promise.what)
-    claim = Claim(promise.measure, promise.what, Place(page, 1), promise.measure, expect)
+    claim = Claim(promise.measure, promise.what, Place(page, 1), measure, expect, is_target=not promise.target)
     (verdict,) = check_claims(Ledger((claim,)), world.measured)
     assert verdict.taken  # noqa: S101  # it has a measure
     title = site_wide.says if site_wide else tr_known(verdict.taken.measure.title)

@@ -10,14 +10,13 @@ from typing import Annotated, Any
 import msgspec
 
 from kubefolio.claims import Ledger
-from kubefolio.claims.expectation import parse_amount, parse_terms, spell_expectation
-from kubefolio.claims.ledger import Claim, Place
+from kubefolio.claims.expectation import assume_minimum, is_all, parse_amount, parse_terms, spell_expectation
+from kubefolio.claims.ledger import Claim, Place, spell_measure_name
 from kubefolio.core.conversion import Duration, checked_by, convert
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.language import tr_known
 from kubefolio.core.text import naming
-from kubefolio.facts.base import Missing
-from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.measure_name import list_names, parse_measure_name, split_total
 from kubefolio.measures import Catalogue, Measurement
 
 PLUGIN = "kubefolio: portfolio"
@@ -43,7 +42,7 @@ def _check_email(address: str) -> str:
 
 def _spell_target(target: str) -> str:
     parse_terms(target)
-    return ALL if target.lower() == ALL else spell_expectation(target)
+    return ALL if is_all(target) else spell_expectation(target)
 
 
 class Link(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -78,7 +77,7 @@ class Available(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class Target(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The target of a measure, used on the whole site."""
 
-    measure: str
+    measure: Annotated[str, checked_by(spell_measure_name)]
     """Name of a measure, or `part/total`."""
     target: Annotated[str, checked_by(_spell_target)] = ""
     """Like `95 %`, `<= 3`, or `all` of a total; an availability is 99.9 % by default."""
@@ -88,20 +87,22 @@ class Target(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Path in docs/ of a page that explains it."""
 
     def __post_init__(self) -> None:
-        """Refuse an availability that isn't a share."""
+        """Refuse an availability that isn't a minimum share, from which its error budget follows."""
         if ".availability." in self.measure and self.target:
+            if self.target.startswith(("<", ">", "=", "!")) and not self.target.startswith(">="):
+                raise ValueError("the target of an availability is a minimum. Write it as in 99.9 %")
             parse_amount(self.target.removeprefix(">=").strip(), "ratio")
 
     @property
     def names(self) -> tuple[str, str]:
         """Return the measure and its total; the measure itself if it has none."""
-        part, _, whole = self.measure.partition("/")
-        return (part, whole) if "." in part and whole else (self.measure, self.measure)
+        part, total = split_total(self.measure)
+        return part, total or part
 
     @property
     def expect(self) -> str:
         """Return the target as a comparison; a number alone is a minimum."""
-        return f">= {self.target}" if self.target[:1].isdigit() else self.target
+        return assume_minimum(self.target)
 
 
 class Profile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -186,9 +187,11 @@ def list_untargeted(profile: Profile, catalogue: Catalogue) -> tuple[str, ...]:
 
 
 def _qualify(measure: str, cluster: str, measured: Mapping[str, Measurement]) -> str:
-    """Return a measure's name, with the cluster's in front if it has no value for the whole site."""
+    """Return a measure's name, with the cluster's in front if it or its total has no value for the whole site."""
     qualified = f"{cluster}/{measure}"
-    return qualified if measure not in measured and qualified in measured else measure
+    is_site_wide = all(name in measured for name in list_names(measure))
+    is_in_cluster = all(name in measured for name in list_names(qualified))
+    return qualified if is_in_cluster and not is_site_wide else measure
 
 
 def claim_targets(
@@ -200,15 +203,10 @@ def claim_targets(
     remaining = iter(places)
     for target in profile.targets:
         place = next(remaining, Place("mkdocs.yml", 1))
-        name = _qualify(target.names[0], profile.cluster, measured)
-        whole = _qualify(target.names[1], profile.cluster, measured)
-        value = measured[whole].value if whole in measured else 1
+        measure = _qualify(target.measure, profile.cluster, measured)
+        name, _ = split_total(measure)
         expect = target.expect
-        if target.target == ALL and value == 0:  # nothing to meet or miss
-            continue
-        if target.target == ALL:
-            expect = f">= {1 if isinstance(value, Missing) else value}"
-        elif not target.target:
+        if not expect:
             least = promised.get(parse_measure_name(name).id.rpartition(".")[0])
             if least is None:
                 raise SettingsError(
@@ -217,7 +215,7 @@ def claim_targets(
             expect = f">= {least * 100:g} %"
         title = target.title or (tr_known(measured[name].measure.title) if name in measured else name)
         id_ = measured[name].measure.id if name in measured else name  # with the application's public name
-        if any(claim.id == id_ and claim.measure != name for claim in claims):
+        if any(claim.id == id_ and claim.measure != measure for claim in claims):
             id_ += f"-{len(claims)}"
-        claims.append(Claim(id_, title, place, name, expect, severity="warn", is_target=True))
+        claims.append(Claim(id_, title, place, measure, expect, severity="warn", is_target=True))
     return Ledger(tuple(claims))

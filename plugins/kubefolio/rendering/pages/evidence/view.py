@@ -149,7 +149,10 @@ def _explain(taken: Measurement) -> str:
     """Return what was counted; for a missing value, why it wasn't."""
     if isinstance(taken.value, Missing):
         return tr_known(taken.value.missing)
-    return f"{tr_known(taken.measure.definition)} {taken.note}".strip()
+    how = f"{tr_known(taken.measure.definition)} {taken.note}".strip()
+    if taken.total is None:
+        return how
+    return tr("{how} The total: {definition}", how=how, definition=tr_known(taken.total.measure.definition))
 
 
 def build_files(world: World) -> tuple[File, ...]:
@@ -178,6 +181,7 @@ def _describe(verdict: Verdict) -> dict[str, object]:
     }
     if not taken:
         return stated
+    total = {"total_measure": taken.total.measure.id, "total": taken.total.value} if taken.total else {}
     return stated | {
         "measure": taken.measure.id,
         "definition": taken.measure.definition,
@@ -191,4 +195,5 @@ def _describe(verdict: Verdict) -> dict[str, object]:
         "observed_at": taken.observed_at,
         "sources": sorted({origin.source for origin in taken.origins}),
         "from_snapshot": any(origin.from_snapshot for origin in taken.origins),
+        **total,
     }

@@ -1,0 +1,216 @@
+"""Claims, targets and rows of results take the same measures and expectations."""
+
+import json
+from dataclasses import replace
+from html import unescape
+
+import pytest
+import yaml
+
+from benchmarks.facts import NOW, read_objects
+from kubefolio.claims import check_claims, parse_ledger
+from kubefolio.claims.results import parse_results
+from kubefolio.core.errors import KubefolioError
+from kubefolio.facts.base import Missing, Origin, Partial
+from kubefolio.facts.measure_name import split_total
+from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.measures import CATALOGUE, measure_all
+from kubefolio.measures.base import STAND_IN, Bounds
+from kubefolio.measures.fleet import measure_fleet
+from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
+from tests.engines.sites import SmallSite
+from tests.model import backup_objects
+from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, longhorn
+from tests.privacy.test_weak_points import by_hand
+from tests.scenarios import scenario
+
+MEASURED = measure_all(scenario("healthy"))
+NODES = "nodes.ready/nodes.total"
+BACKUPS = "storage.backed_up/storage.volumes"
+
+
+def as_claim(measure, expect, _measured):
+    return parse_ledger(yaml.safe_dump([{"id": "a", "says": "A", "measure": measure, "expect": expect}]), "claims.yml")
+
+
+def as_target(measure, expect, measured):
+    profile = parse_profile({"targets": [{"measure": measure, "target": expect}], "cluster": "home"})
+    return claim_targets(profile, measured, CATALOGUE)
+
+
+def as_row(measure, expect, _measured):
+    return parse_results(f"| What | Target | Value |\n|---|---|---|\n| A | {expect} | [1](result:{measure}) |", "a.md")
+
+
+everywhere = pytest.mark.parametrize("place", [as_claim, as_target, as_row])
+
+
+def judge(place, measure, expect, measured=MEASURED):
+    (verdict,) = check_claims(place(measure, expect, measured), measured)
+    return verdict
+
+
+def with_nodes(ready, total, **of_total):
+    return {
+        **MEASURED,
+        "nodes.ready": replace(MEASURED["nodes.ready"], value=ready),
+        "nodes.total": replace(MEASURED["nodes.total"], value=total, **of_total),
+    }
+
+
+FLEET = measure_fleet({"home": with_nodes(3, 3), "lab": with_nodes(1, 2)})
+
+
+def test_a_bare_number_has_the_meaning_of_its_place():
+    assert [judge(as_claim, "nodes.total", number).outcome for number in "234"] == ["fails", "holds", "fails"]
+    assert [judge(as_target, "nodes.total", number).outcome for number in "234"] == ["holds", "holds", "fails"]
+    with pytest.raises(KubefolioError, match="'3' needs a direction"):
+        judge(as_row, "nodes.total", "3")
+    shares = [judge(place, "gitops.share", "95 %").claim.expect for place in (as_claim, as_target, as_row)]
+    assert shares == ["95 %", ">= 95 %", ">= 95 %"]
+
+
+@everywhere
+@pytest.mark.parametrize(
+    ("measure", "expect", "outcome", "text"),
+    [
+        ("home/nodes.total", "== 3", "holds", "3"),
+        ("nodes.total", "== 5", "holds", "5"),
+        ("Home/Nodes.Total", "at least 3", "holds", "3"),
+        ("lab/nodes.total", "3 or more", "fails", "2"),
+        ("lab/nodes.total", "menos de 3", "holds", "2"),
+        ("lab/nodes.total", "2+", "holds", "2"),
+        ("lab/nodes.total", "in [1, 3]", "fails", "2"),
+        (NODES, "all", "fails", "4 of 5"),
+        (NODES, ">= 4", "holds", "4 of 5"),
+        (f"home/{NODES}", "All", "holds", "3 of 3"),
+        ("lab/nodes.ready/lab/nodes.total", "= all", "fails", "1 of 2"),
+    ],
+)
+def test_every_place_has_the_same_verdict(place, measure, expect, outcome, text):
+    verdict = judge(place, measure, expect, FLEET)
+    assert (verdict.outcome, verdict.taken.text) == (outcome, text)
+
+
+@pytest.mark.parametrize("name", ["home/nodes.total", "version@media/app.v2", "home/pods.running@media/web", "a.b/"])
+def test_other_slashes_name_no_total(name):
+    assert split_total(name) == (name, "")
+
+
+def test_a_clusters_pages_have_only_the_claims_about_it():
+    assert [claim.measure for claim in as_claim(f"home/{NODES}", "all", {}).about("home").claims] == [NODES]
+    assert as_claim("home/nodes.ready/lab/nodes.total", "all", {}).about("home").claims == ()
+
+
+@everywhere
+@pytest.mark.parametrize(
+    "measured",
+    [
+        with_nodes(0, 0),
+        with_nodes(3, 2),
+        with_nodes(3, Missing("no answer", "failed")),
+        with_nodes(Missing("no answer", "failed"), 3),
+        with_nodes(3, 3, bounds=Bounds(3, 5)),
+        with_nodes(3, 3, origins=(Origin("kubernetes", "", NOW, partial=Partial(Missing("forbidden"))),)),
+    ],
+    ids=["none", "larger part", "unknown total", "unknown part", "inexact total", "partly read"],
+)
+def test_all_is_not_met_without_evidence(place, measured):
+    assert judge(place, NODES, "all", measured).outcome == "cannot-tell"
+
+
+def test_an_old_total_fails_no_claim():
+    assert judge(as_claim, NODES, "all", with_nodes(2, 3, doubt=STAND_IN)).outcome == "cannot-tell"
+
+
+@everywhere
+@pytest.mark.parametrize(
+    ("measure", "expect", "message"),
+    [
+        ("nodes.ready/nodes.totl", "all", "unknown measure 'nodes.totl'. Did you mean 'nodes.total'?"),
+        ("nodes.redy/nodes.total", "all", "unknown measure 'nodes.redy'. Did you mean 'nodes.ready'?"),
+        ("nodes.ready/memory.capacity", "all", "Name two numbers of the same unit"),
+        ("nodes.os/nodes.kernel", "all", "Name two numbers of the same unit"),
+        ("nodes.total/nodes.total", "all", "can't be its own total"),
+        (NODES, ">= 95 %", "Write all, or a number"),
+    ],
+)
+def test_a_mistake_gets_one_line(place, measure, expect, message):
+    with pytest.raises(KubefolioError) as raised:
+        judge(place, measure, expect)
+    (line,) = str(raised.value).splitlines()
+    assert message in line
+
+
+@pytest.mark.parametrize("place", [as_claim, as_row])
+@pytest.mark.parametrize("measure", ["nodes.ready", "pods.running@web"])
+def test_all_needs_a_total(place, measure):
+    with pytest.raises(KubefolioError, match="'all' needs a total"):
+        judge(place, measure, "all")
+
+
+def test_a_target_of_all_without_a_total_still_builds_but_is_not_met():
+    verdict = judge(as_target, "nodes.ready", "all")
+    assert verdict.outcome == "cannot-tell"
+    assert "'all' needs a total" in verdict.claim.remark
+
+
+def test_a_text_may_be_the_word_all():
+    measured = {"nodes.os": replace(MEASURED["nodes.os"], value="all")}
+    assert judge(as_claim, "nodes.os", "all", measured).outcome == "holds"
+
+
+def test_a_backup_tools_cache_needs_no_backup():
+    cache = backup_objects.volume(name="cache", owners=[{"kind": "ReplicationSource", "name": "a", "controller": True}])
+    measured = measure_all(read_objects([*backup_objects.volume(), *backup_objects.volsync(), *cache]))
+    verdict = judge(as_claim, BACKUPS, "all", measured)
+    assert (verdict.outcome, verdict.taken.text) == ("holds", "1 of 1")
+
+
+def write_site(folder, without_backup, severity="fail", **decisions):
+    """Return a public site that says in all three places that every volume is backed up."""
+    site = SmallSite(folder)
+    protections = {name: [longhorn] for name in APPLICATIONS if name != without_backup}
+    portfolio = {"name": "Ana", "targets": [{"measure": BACKUPS, "target": "all"}]}
+    site.configure(snapshot="private.json", portfolio=portfolio)
+    target = [each for each in backup_objects.longhorn("s3://backups@eu/") if each["kind"] == "BackupTarget"]
+    facts = read_objects([*build_cluster(by_hand, protections), *target])
+    (folder / "private.json").write_bytes(encode_snapshot(facts))
+    site.write("public.yml", yaml.safe_dump({"audit": "hide", "names": {"others": "publish"}} | decisions))
+    site.write("claims.yml", f"- {{id: safe, says: Safe, measure: {BACKUPS}, expect: all, severity: {severity}}}")
+    table = f"| What | Target | Value |\n|---|---|---|\n| Backups | all | [x](result:{BACKUPS}) |"
+    site.write("docs/index.md", f'# Home\n\n[Safe](claim:safe).\n\n{table}\n\n{{{{ portfolio("targets") }}}}\n')
+    return site
+
+
+@pytest.mark.slow
+def test_every_volume_is_backed_up_publishes_both_numbers_and_no_other(tmp_path):
+    site = write_site(tmp_path, without_backup="")
+    site.succeed("build", "--no-strict")
+    evidence = json.loads(site.read("site/evidence.json"))["claims"]
+    assert [(claim["verdict"], claim["observed"], claim["total"]) for claim in evidence] == [("holds", 4, 4)] * 3
+    published = {measure["id"] for measure in json.loads(site.read("site/facts.json"))["measures"]}
+    assert {"storage.backed_up", "storage.volumes"} <= published
+    assert "storage.off_cluster" not in published
+    lines = [" ".join(line.split()) for line in site.succeed("check").splitlines()]
+    assert {"✓ Claims 1 passed", "✓ Targets 1 met", "✓ Results 1 met"} <= set(lines)
+
+
+@pytest.mark.slow
+def test_a_hidden_volume_without_a_backup_fails_the_claim(tmp_path):
+    hidden = APPLICATIONS[0]
+    site = write_site(tmp_path, without_backup=hidden, names={"others": "publish", "hide": [hidden]})
+    outcome = site.run("build")
+    assert outcome.code == 1
+    assert "expected all, found 3 of 4" in outcome.output
+
+
+@pytest.mark.slow
+def test_the_site_does_not_tell_which_volume_has_no_backup(tmp_path):
+    built = []
+    for name in APPLICATIONS[:2]:
+        site = write_site(tmp_path / name, without_backup=name, severity="warn")
+        site.succeed("build", "--no-strict")
+        built.append({path: site.read(f"site/{path}") for path in ("index.html", "evidence.json", "facts.json")})
+    assert built[0] == built[1]
+    assert "Volumes backed up: 3 of 4" in unescape(built[0]["index.html"])
