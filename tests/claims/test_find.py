@@ -85,7 +85,11 @@ def test_at_least_18_of_20_are_found_with_at_most_2_wrong(name: str) -> None:
         ("30+ applications running 24/7", "applications.healthy", ">= 30"),
         ("5 public services", "applications.internet", "== 5"),
         ("8+ stateful services", "", ">= 8"),
-        ("20+ volumes that are backed up", "", ">= 20"),
+        ("20+ volumes that are backed up", "storage.backed_up", ">= 20"),
+        ("20+ volumes that are encrypted", "", ">= 20"),
+        ("a lab. Every volume is backed up", "storage.backed_up/storage.volumes", "all"),
+        ("a lab, and all of my nodes are ready", "nodes.ready/nodes.total", "all"),
+        ("a lab. All applications are deployed with GitOps", "gitops.share", ">= 100 %"),
         ("a 3-node quorum", "etcd.members", "== 3"),
         ("a 3-node control plane", "nodes.control_plane", "== 3"),
         ("a cluster that survives a node", "failure.critical_nodes", "== 0"),
@@ -187,3 +191,19 @@ def test_number_with_a_claim_is_suggested_as_a_link() -> None:
     ledger = parse_ledger("- {id: size, says: x, measure: nodes.total, expect: == 3}", "claims.yml")
     (one,) = find_numbers("A 3-node cluster\n", "docs/page.md", ledger)
     assert one.claim == "size"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Not every volume is backed up.",
+        "Almost all nodes are ready.",
+        "All volumes are backed up, except for the caches.",
+        "All applications are managed by hand.",
+        "All nodes are managed with GitOps.",
+        "When all nodes are ready, the upgrade goes on.",
+        "I'd start with three control-plane nodes.",
+    ],
+)
+def test_a_sentence_that_states_less_gets_no_claim(text: str) -> None:
+    assert [one.text for one in find(text) if one.measure] == []

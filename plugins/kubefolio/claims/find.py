@@ -48,6 +48,12 @@ _RESILIENCE = re.compile(
     rf"(?:nodes?|nodos?|machines?|servers?)\b(?:{_GAP}(?:failures?|loss|outages?)\b)?",
     _FLAGS,
 )
+_STATES = "|".join((words.BY_GITOPS, *(state for _, state, _ in words.PARTS)))
+_EVERY = re.compile(
+    rf"\b{words.EVERY}{_GAP}(?P<noun>{words.pattern_of(words.NOUNS)}|volume)"
+    rf"{_GAP}(?:is|are|están|son){_GAP}(?P<state>{_STATES})\b",
+    _FLAGS,
+)
 _SYMBOL = re.compile(r"(?<=[^\s>])[ *]*(>=|<=|[<>≥≤])[ *]*\Z")
 """A comparison before a number. At the start of a line, `>` is a quotation."""
 _SHARE_NAME = re.compile(rf" {words.SHARE_NAME}\b", _FLAGS)
@@ -102,7 +108,7 @@ def _choose_link(match: re.Match[str], page: str) -> tuple[int, int] | None:
     start = end - len(page[start:end].lstrip("*"))
     if not re.search(r"[*<>`\[\]{}]|\n\s", page[start:end]):
         return start, end
-    return match.span("number") if match["number"] else None
+    return match.span("number") if match.groupdict().get("number") else None
 
 
 def _found(match: re.Match[str], file: str, measure: str, expect: str, ledger: Ledger) -> Found:
@@ -127,6 +133,17 @@ def _count(match: re.Match[str]) -> Suggestion | None:
     measure = narrow_count(words.measure_of(words.NOUNS, match["noun"]), match["adjectives"], Sentence.around(match))
     unit = " CPU" if measure == "cpu.capacity" else ""
     return measure, f"{_sign(match)} {number}{unit}"
+
+
+def _every(match: re.Match[str]) -> Suggestion | None:
+    sentence = Sentence.around(match)
+    if sentence.says(words.NOT_EVERY):
+        return None
+    total = words.measure_of(words.NOUNS, f"{match['noun']}s")  # `every` takes the singular
+    if total in ("applications.total", "workloads.total") and re.fullmatch(words.BY_GITOPS, match["state"], _FLAGS):
+        return "gitops.share", ">= 100 %"
+    part = narrow_count(total, match["state"], sentence)
+    return None if part in (NO_MEASURE, total) else (f"{part}/{total}", "all")
 
 
 def _share(match: re.Match[str]) -> Suggestion | None:
@@ -177,6 +194,7 @@ _KINDS: tuple[tuple[re.Pattern[str], Callable[[re.Match[str]], Suggestion | None
     (_AMOUNT, _amount),
     (_SHARE, _share),
     (_COUNT, _count),
+    (_EVERY, _every),
 )
 
 

@@ -17,7 +17,8 @@ NOUNS: tuple[tuple[str, str], ...] = (
     (r"daemonsets?", "workloads.daemon_sets"),
     (r"cronjobs?", "workloads.cron_jobs"),
     (r"network policies|políticas de red", "network_policies.total"),
-    (r"volume claims?|volumes|volúmenes", "storage.claims"),
+    (r"volume claims?", "storage.claims"),
+    (r"volumes|volúmenes", "storage.volumes"),
     (r"ingress(?:es)?|(?:http)?routes?|rutas?", "routes.total"),
     (r"host names?|hostnames?|nombres de host", "routes.hosts"),
     (r"crds?|custom resource definitions?", "crds.total"),
@@ -100,8 +101,15 @@ PARTS = (
     ("applications.total", r"public|públic[oa]s|(?:open|exposed) to the internet", "applications.internet"),
     ("pods.total", r"running|corriendo|en ejecución", "pods.running"),
     ("workloads.total", _RUNNING, "workloads.available"),
+    ("storage.volumes", r"backed[- ]up|respaldados", "storage.backed_up"),
 )
 """A total, words that name a part of it, and the measure of that part."""
+BY_GITOPS = (
+    r"(?:deployed|managed|desplegad[oa]s|gestionad[oa]s)\s+(?:by|with|via|through|from|con|por)"
+    r"\s+(?:argo ?cd|flux|gitops|git)"
+)
+EVERY = r"(?:all|every|each|tod[oa]s)(?:\s+of)?(?:\s+(?:my|our|the|mis|l[oa]s))?"
+NOT_EVERY = r"not|almost|nearly|except|but|apart from|no|casi|excepto|salvo|menos"
 LINKING = r"that|which|are|is|all|que|están|son"
 NARROWING = (
     r"behind|without|exposed|backed|protected|encrypted|replicated|monitored|managed|use|have|fail\w*|down|went"
@@ -123,7 +131,7 @@ REQUIREMENT = (
 UNREAL = (
     r"if|when|unless|until|si|cuando"
     r"|you|your|needs?|requires?|required|recommend\w*|must|should|necesit\w+|requier\w+|recom[ie]\w+|deb[eo]\w*"
-    r"|would|could|will|plan(?:ning)? to|wants?|quiero|tendr\w+"
+    r"|would|\w+['\u2019]d|could|will|plan(?:ning)? to|wants?|quiero|tendr\w+"
     r"|used to|(?:started|began) (?:out )?with|previously|had|tenía\w*|antes|empe[cz]\w+ con"
     r"|add(?:ed|ing)?|(?:upgrade|update)d? (?:to|from)|creates?|scales?|añadi\w+"
 )

@@ -20,6 +20,7 @@ from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.core.terminal import plain
+from kubefolio.facts.measure_name import list_names
 from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_claims, read_pages, read_written
 
 _TAG = re.compile(r"<[a-zA-Z/][^>]*>")
@@ -119,9 +120,9 @@ def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -
 def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:
     """Return a new claim for a number, or an accepted one that says the same; None if the site lacks the measure."""
     measure = number.measure
-    if measure not in site.prose.measured:
+    if not _is_measured(measure, site):
         measure = f"{site.subject.name}/{measure}"  # with several clusters, only sums have a plain name
-    if measure not in site.prose.measured:
+    if not _is_measured(measure, site):
         return None
     for claim in claims.values():
         if (claim.measure, claim.expect) == (measure, number.expect):
@@ -132,6 +133,10 @@ def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: Ow
         with use_language(site.site.language):
             says = f"{tr_known(site.prose.measured[measure].measure.title)}: {says}"
     return Claim(_choose_id(number.measure, claims), says, number.place, measure, number.expect)
+
+
+def _is_measured(measure: str, site: OwnSite) -> bool:
+    return all(name in site.prose.measured for name in list_names(measure))
 
 
 def _choose_id(measure: str, taken: Collection[str]) -> str:
