@@ -6,3 +6,7 @@
 #   says: 30+ applications
 #   measure: applications.healthy
 #   expect: ">= 30"
+# - id: backups
+#   says: every volume is backed up
+#   measure: storage.backed_up/storage.volumes
+#   expect: all
