@@ -71,6 +71,11 @@ def run(*arguments, answers=None, code=0):
     return result.output
 
 
+def skip_role(site):
+    """Return the answer to the question that only a new site gets."""
+    return [""] if site == "new" else []
+
+
 def assert_answered():
     settings = load_settings(CONFIG)
     assert Path(settings.snapshot).name == "my home.json"
@@ -84,7 +89,7 @@ def test_a_wrong_answer_is_asked_again(site):
     write({"notes.txt": "No cluster"})
     sources = ["Ann's homelab", "notes.txt", "../my home.json"]
     addresses = ["my site", "127.0.0.1", "https://Ann.github.io/Home-Lab/"]
-    said = run("init", ".", "--name", "Ann", answers=[*sources, "9", "2", *addresses])
+    said = run("init", ".", "--name", "Ann", answers=[*sources, *skip_role(site), "9", "2", *addresses])
     assert [said.count(question) for question in ("Read from  ", "Internet  ", "Address  ")] == [3, 2, 3]
     assert "Not answered" not in said
     assert_answered()
@@ -108,9 +113,19 @@ def test_in_a_terminal_typing_replaces_the_suggestion(typed, name):
     assert f"<{name}>" in said.decode()
 
 
+@pytest.mark.parametrize("role", ['SRE: "on call" #1, $5', ""])
+def test_a_new_site_has_the_role_as_it_was_typed(role):
+    run("init", ".", "--from", "../my home.json", answers=["Ann", role, "2", ""])
+    assert load_settings(CONFIG).portfolio["role"] == role
+
+
+def test_a_team_is_asked_for_no_role():
+    assert "Your role" not in run("init", ".", "--team", "--from", "../my home.json", answers=["Lab", "2", ""])
+
+
 def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "2", ""])
+    said = run("init", ".", "--name", "Ann", answers=["", "", "2", ""])
     assert "argocd builds in your cluster" in said
     assert Path("mkdocs.yml").exists()
     assert [path for path in ("deploy", "vendor", ".github") if Path(path).exists()] == []
@@ -131,7 +146,7 @@ def test_what_was_skipped_is_named_and_can_be_answered_later(site):
 def test_only_a_skipped_class_is_asked_about_again(site):
     write(SITES[site])
     write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
-    run("init", ".", "--name", "Ann", answers=["../two.json", "yes", "", "lab.example.org"])
+    run("init", ".", "--name", "Ann", answers=["../two.json", *skip_role(site), "yes", "", "lab.example.org"])
     assert "To answer what you skipped" in run("init", answers=[""])
     said = run("init", answers=["no"])
     assert re.findall(r"through (\S+)\?", said) == ["class/traefik"]
@@ -194,7 +209,7 @@ def test_a_list_with_an_anchor_or_from_a_variable_is_left_to_the_owner(entries):
 
 def test_the_site_in_this_folder_answers_nothing_for_a_new_one():
     write({"mkdocs.yml": "plugins: [kubefolio: {exposure: {internet: ['*.example.com', '*.example.org']}}]"})
-    run("init", "../mine", "--name", "Ann", answers=["../my home.json", "2", ""])
+    run("init", "../mine", "--name", "Ann", answers=["../my home.json", "", "2", ""])
     assert load_settings(Path("../mine/mkdocs.yml")).exposure.internet == (HOST,)
 
 
@@ -324,7 +339,17 @@ def test_the_repository_of_argo_cd_is_offered_without_its_password_and_not_conta
     write(SITES[site])
     place = f"127.0.0.1:{git_server.getsockname()[1]}/lab.git"
     write_deployed_cluster(Path("../dump.json"), f"http://ann:hunter2@{place}")
-    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", "--address", "a.example.org", answers=answers)
+    said = run(
+        "init",
+        ".",
+        "--name",
+        "Ann",
+        "--from",
+        "../dump.json",
+        "--address",
+        "a.example.org",
+        answers=answers and [*skip_role(site), *answers],
+    )
     assert f"kubefolio init --from http://{place}\n" in said
     assert "hunter2" not in said
     assert load_settings(CONFIG).sources.gitops is None
@@ -347,7 +372,7 @@ def test_the_repository_of_flux_is_offered_and_no_path_on_this_computer(url):
 def test_a_repository_that_cannot_be_read_is_not_saved(git_server):
     write_deployed_cluster(Path("../dump.json"), f"http://127.0.0.1:{git_server.getsockname()[1]}/lab.git")
     git_server.close()
-    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", answers=["y", ""])
+    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", answers=["", "y", ""])
     assert "Clone it yourself" in said
     assert load_settings(CONFIG).sources.gitops is None
 
@@ -375,6 +400,6 @@ def test_a_home_page_stays_after_a_no_and_if_macros_would_break_it(page, answers
 @pytest.mark.slow
 def test_choosing_pages_at_the_prompt_leaves_no_address_to_answer():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\npages\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["pages", "2", "", ""])
+    said = run("init", ".", "--name", "Ann", answers=["", "pages", "2", "", ""])
     assert Path(".github").exists()
     assert "Not answered" not in said

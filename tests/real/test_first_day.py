@@ -24,6 +24,7 @@ PROMPT = r"ended with (\d+)\$ $"
 ANSWERS = {
     r"Read from +$": ["../home.json\n"],
     r"Your name +$": ["Ann Example\n"],
+    r"Your role +$": ["Platform engineer\n"],
     r"Internet +$": ["yes\n"],
     r"Address +$": ["ann.example.org\n"],
     r"(Run it now|stack to \S+)\? \[Y/n\]: $": ["\n"],

@@ -271,7 +271,8 @@ def test_init_renders_the_charts_only_after_a_yes(servers, tmp_path, monkeypatch
         assert "contacts their servers" in run("init", "--address", "ann.example.org", answers=defaults)
         assert "kubefolio init --pull-charts" in run("doctor")
         assert not (tmp_path / "calls").exists()
-    said = run(*init, answers=["y", *defaults])
+    role = [""] if is_new else []
+    said = run(*init, answers=[*role, "y", *defaults])
     assert said.count("contacts their servers") == 1
     assert said.count("can't pull the chart web 9.9.9") == 1
     assert load_settings(CONFIG).sources.gitops.pull_charts

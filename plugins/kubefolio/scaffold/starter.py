@@ -50,6 +50,8 @@ class Answers:
     dump: str = ""
     """File or folder with the output of kubectl."""
     tunnels: tuple[str, ...] = ()
+    role: str = ""
+    """The person's job."""
 
 
 def name_cluster(context: str, tunnels: Sequence[str]) -> dict[str, object]:
@@ -83,7 +85,7 @@ def build_starter(answers: Answers) -> dict[str, str]:
         values["context"] = {"dump": answers.dump}
     elif answers.tunnels:
         values["context"] = name_cluster(answers.context, answers.tunnels)
-    values |= {"name": answers.name, "site_url": f"{answers.site_url.rstrip('/')}/"}
+    values |= {"name": answers.name, "role": answers.role, "site_url": f"{answers.site_url.rstrip('/')}/"}
     files = _read_templates()
     as_yaml = {key: json.dumps(value, ensure_ascii=False) for key, value in values.items()}
     files["mkdocs.yml"] = Template(files["mkdocs.yml"]).substitute(as_yaml, exposure=_write_exposure(answers.exposure))
