@@ -3,10 +3,12 @@
 import re
 
 import pytest
+from bs4 import BeautifulSoup
 
 from kubefolio.claims.results import parse_results
 from kubefolio.core.front_matter import find_title
 from kubefolio.core.page_text import blank_code, blank_todos, list_todos, remove_todos
+from kubefolio.pipeline.own_pages.left_out import show_todos
 from kubefolio.pipeline.own_pages.named_measures import find_measures
 from tests.core.seeded_pages import BUILT_IN, MATERIAL, WORD, Judge, write_page
 
@@ -42,6 +44,26 @@ def test_all_other_words_are_published():
     for page in map(write_page, SEEDS):
         may_go = list_words(re.findall(r"(?m)^##.*|^\[\^(?s:.*)", page))  # the situations below test these
         assert list_words(page) - judge.list_notes(page) - may_go <= list_words(judge.render(remove_todos(page))), page
+
+
+@pytest.mark.slow
+def test_the_preview_has_each_note_as_text_and_all_that_visitors_get():
+    judge = Judge(MATERIAL)
+    for page in map(write_page, SEEDS):
+        shown = str(judge.render(show_todos(page)))
+        assert shown.count('class="kf-prompt"') == len(list_todos(page)), page
+        assert list_words(judge.render(remove_todos(page))) <= list_words(shown), page
+
+
+@pytest.mark.parametrize(
+    "page", ["TODO: {}", "- [ ] TODO: {}\n- b", "> TODO: {}", "!!! note\n    TODO: {}", "A\r\nTODO: {}\r\n\r\nB"]
+)
+def test_nothing_in_a_prompt_is_a_link_a_macro_or_html(page):
+    note = f"{LINK} {MACRO} <b>*a*</b> & snake_case_ </mark> {{# b #}}"
+    prompted = show_todos(page.format(note))
+    assert "{" not in prompted
+    prompt = BeautifulSoup(str(Judge(MATERIAL).render(prompted)), "html.parser").select_one(".kf-prompt")
+    assert prompt.text == f"TODO: {note}"
 
 
 def test_blanking_keeps_each_position_and_agrees_with_removing():

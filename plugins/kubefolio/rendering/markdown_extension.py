@@ -40,13 +40,15 @@ from kubefolio.rendering.excerpts import ExcerptLinks
 from kubefolio.rendering.macros.unmasking import register_unmasking
 from kubefolio.rendering.mentions import Mention, replace_mentions
 from kubefolio.rendering.own_words import render_private_mark
+from kubefolio.rendering.prompts import remove_prompts
 from kubefolio.rendering.published_todos import find_published_todos
+from kubefolio.rendering.repeated_dates import drop_repeated_dates
 from kubefolio.rendering.results import Results
 from kubefolio.rendering.typed_blocks import TypedBlocks
 
 T = TypeVar("T")
 
-_OURS = re.compile(r'class="kf-(?!left|center|right|word")')
+_OURS = re.compile(r'class="kf-(?!left|center|right|word"|prompt")')
 _OPENS = re.compile(r"<(?:div|section|header)\b")
 _CLOSES = re.compile(r"</(?:div|section|header)>")
 _ALIGNED = re.compile(r"text-align: (left|center|right);")
@@ -226,7 +228,7 @@ class _Links(Postprocessor):
         self._label_titles()
         is_note = "is_note" in meta or not path  # what a plugin converts without a page needs no notices either
         html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False, is_note=is_note)
-        self._prose.advice += find_published_todos(f"{html}\n{meta.get('description', '')}")
+        self._prose.advice += find_published_todos(f"{remove_prompts(html)}\n{meta.get('description', '')}")
         for told in (self._prose.errors, self._prose.warnings, self._prose.advice):
             told[:] = (message if message.startswith("docs/") else f"docs/{path}: {message}" for message in told)
         return html

@@ -58,9 +58,12 @@ class OwnPages:
         find_file: FindFile,
         refer: Callable[[str], str],
         unpublished: Collection[str] = (),
+        *,
+        shows_todos: bool = False,
     ) -> None:
         """Take the pages; `refer` returns the name that an application has in this edition."""
         self._unpublished = unpublished
+        self._shows_todos = shows_todos
         self._pages = pages
         self._find_file = find_file
         self._refer = refer
@@ -99,7 +102,8 @@ class OwnPages:
         if not path.endswith(".md"):
             return PageLink(path, file.url)
         text = file.content_string
-        return PageLink(read_title(text, path), file.url, is_blank=is_blank(split_front(text)[1]))
+        is_left_out = not self._shows_todos and is_blank(split_front(text)[1])
+        return PageLink(read_title(text, path), file.url, is_blank=is_left_out)
 
     def find_front(self, path: str) -> dict[str, Any]:
         """Return the front matter of the page at a path below docs/."""
