@@ -1,21 +1,15 @@
 """The address that a built site gives as its own."""
 
 import os
-from urllib.parse import urlsplit
 
 from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.published_url import is_loopback as is_loopback  # noqa: PLC0414  # released here
 from kubefolio.pipeline.rules import Problem, Severity
 
 _UNKNOWN = (
     "the site has no public address in 'site_url', so its sitemap is empty and links to it get no picture. "
     "To set one: kubefolio init"
 )
-
-
-def is_loopback(url: str) -> bool:
-    """Return whether a URL names this computer, as that of a port-forward does."""
-    host = urlsplit(url).hostname or ""
-    return host in ("localhost", "::1") or host.startswith("127.")
 
 
 def choose_address(content: Content, site_url: str) -> str:

@@ -175,11 +175,17 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
 
 
 def read_written(
-    measured: MeasuredSite, pages: OwnPages, name: str, address: str, original: str = ENGLISH
+    measured: MeasuredSite,
+    pages: OwnPages,
+    name: str,
+    address: str,
+    original: str = ENGLISH,
+    published: str | None = None,
 ) -> WrittenSite:
     """Read the claims, projects and incidents of a site with this name and address.
 
-    `original` is the language of the pages that aren't translations.
+    `original` is the language of the pages that aren't translations. `published` is where visitors find the site, if
+    that's not its address.
     """
     profile = measured.profile
     with use_language(measured.site.language):
@@ -194,7 +200,16 @@ def read_written(
     }
     world = replace(worlds.pop(measured.subject.name), others=tuple(worlds.values()))
     portfolio = Portfolio(
-        world, profile, projects, name, pages.find_link, incidents, pages.list_posts, address, pages.find_front
+        world,
+        profile,
+        projects,
+        name,
+        pages.find_link,
+        incidents,
+        pages.list_posts,
+        address,
+        pages.find_front,
+        published_url=address if published is None else published,
     )
     site = replace(
         measured.site,

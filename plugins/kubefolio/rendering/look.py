@@ -19,14 +19,14 @@ from kubefolio.rendering.pages.base import File
 
 STYLESHEET = "assets/kubefolio.css"
 SCRIPT = "assets/kubefolio.js"
-PAGE_SCRIPTS = {"chart": "kf-chart", "find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
+PAGE_SCRIPTS = {"chart": "kf-chart", "cv": "kf-sheet", "find": "kf-find", "map": "kf-map", "signed": "kf-signed"}
 """Scripts that only some pages load → the class that those pages contain."""
 MONO_MARKS = ("<code", "kf-mono", "kf-map", "kf-slice__wall", "kf-seen", "kf-private")
 """A page with one of these uses the monospaced font."""
 
 _SCHEME = "assets/scheme.js"
 _BEFORE_PAGES = ("parts", "page", "tables", "results")
-_AFTER_PAGES = ("icons", "map", "person", "track_record", "diagrams")
+_AFTER_PAGES = ("icons", "map", "person", "cv", "track_record", "diagrams")
 """Files of `assets/css/` for generated HTML that belong to no single page. All their classes begin with `kf-`."""
 _COMMENT = re.compile(r"/\*.*?\*/\s*", re.DOTALL)
 _INDENTATION = re.compile(r"\n +")

@@ -8,6 +8,7 @@ from datetime import UTC, datetime
 import pytest
 
 from kubefolio.core.errors import PageError
+from kubefolio.facts.factset import FactSet
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.history import read_example_history
 from kubefolio.rendering.pages.base import World
@@ -87,9 +88,15 @@ def test_cv_numbers_link_to_their_evidence() -> None:
     sheet = build_sheet(EXAMPLE, "Robin", html)
     body = sheet.text.sections[0].body
     assert "<h3>Engineer <span>since 2022</span></h3>" in body
-    assert '3<a class="kf-mark" href="../evidence/#claim-nodes-total" aria-label="Evidence 1">1</a>' in body
-    assert '60<a class="kf-mark kf-mark--word" href="#word" aria-label="My word">R</a>' in body
+    assert f"<li>{fact}, 60</li>" in body
     assert sheet.notes == ["Nodes: 3"]
+
+
+def test_a_cv_has_no_link_and_no_foot_for_what_was_not_measured() -> None:
+    unread = World(FactSet(), SITE)
+    sheet = build_sheet(unread, "Robin", '<p><a class="kf-fact" href="../evidence/#claim-nodes-total">not read</a></p>')
+    assert sheet.text.intro == "<p>not read</p>"
+    assert sheet.notes == []
 
 
 def test_a_cv_over_one_page_is_reported() -> None:

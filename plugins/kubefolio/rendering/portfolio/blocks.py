@@ -91,6 +91,8 @@ class Portfolio:
     """Return the front matter of the page at a path in docs/."""
     current_file: str = ""
     """Path in docs/ of the page that asks for a block."""
+    published_url: str = ""
+    """Where visitors find the site; empty if that isn't known. In a preview, `site_url` is this computer."""
 
     @property
     def name(self) -> str:
@@ -307,9 +309,11 @@ class Portfolio:
             warn(f"the CV is {sheet.overflow:.0%} longer than a sheet of A4. Shorten it")
         photo = self.link(self.profile.photo.file if self.profile.photo else "", page)
         evidence = self.world.site.places.find(EVIDENCE)
-        code = draw_code(f"{self.site_url}{evidence}") if self.site_url and evidence else ""
+        site = self.published_url  # the owner may print the CV from a preview, and send it
+        own = f"{site}{self.link(self.profile.cv, '')}" if site else ""
+        code = draw_code(f"{site}{evidence}") if site and evidence else ""
         parts = {"profile": self.profile, "name": self.name, "sheet": sheet, "photo": photo}
-        return self._render("cv", **parts, site=self.site_url, code=code, evidence=relative(page, EVIDENCE))
+        return self._render("cv", **parts, site=site, code=code, evidence=relative(page, EVIDENCE), own=own)
 
     def _render(self, template: str, **context: object) -> Markup:
         """Return a block's HTML without empty lines, since Markdown would end it there."""

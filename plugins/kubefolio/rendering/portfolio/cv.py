@@ -1,28 +1,39 @@
-"""The CV: one A4 page, with footnotes for numbers that were checked."""
+"""The CV: one A4 page, in a single column so that programs read its PDF as people do."""
 
 from __future__ import annotations
 
 import re
+from datetime import datetime
 
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known
+from kubefolio.facts.base import Missing
+from kubefolio.measures import Measurement
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.verdict import anchor
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.written import Section, Text, from_page, read_text
+from kubefolio.rendering.prompts import remove_prompts
 
-_FACT = re.compile(r'<a class="kf-fact" href="([^"#]*#(claim-[^"]+))">(.*?)</a>', re.DOTALL)
+_FACT = re.compile(r'<a class="kf-fact" href="[^"#]*#(?P<anchor>claim-[^"]+)">(?P<words>.*?)</a>', re.DOTALL)
 _CLAIM = re.compile(r'<span class="kf-claim [^>]*>(.*?)<span class="kf-tip".*?</span></span>', re.DOTALL)
 _WORD = re.compile(r'<span class="kf-word">(.*?)</span>', re.DOTALL)
 _JOB = re.compile(r"<h3\b[^>]*>(.*?)</h3>", re.DOTALL)
 _LINK_TO_SELF = re.compile(r'<a class="headerlink".*?</a>')
 _LINES = re.compile(r"<(p|li)\b[^>]*>(.*?)</\1>", re.DOTALL)
 
-PAGE_MM, WIDE_MM, COLUMN_MM = 273.0, 178.0, 138.0
-"""Height and width of an A4 page without margins, and the width of the text beside headings."""
+PAGE_MM = 273.0
+WIDE_MM = 178.0
+"""Height and width of an A4 page without margins."""
+COLUMN_MM = 174.0
+"""Width of the text beside a bullet."""
 PT_MM = 25.4 / 72
+_HEAD_MM = 27.0
+_HEADING_MM = 9.6
+_FOOT_MM = 19.0
+"""With the QR code."""
 
 
 @frozen
@@ -31,51 +42,51 @@ class Sheet:
 
     text: Text
     notes: list[str]
-    """The measured value behind each footnote."""
+    """What was checked, with each value."""
     initial: str
-    """Initial of the owner's name: marks what nothing can check."""
+    """Initial of the owner's name. Our own sheet doesn't show it."""
     has_words: bool
+    """Whether the owner marked something as their word. On our own sheet, that's ordinary text."""
     overflow: float
     """The part that doesn't fit, as a share of the page."""
+    checked_at: datetime | None = None
+    """The time of the oldest value that was checked."""
 
 
 def build_sheet(world: World, name: str, html: str) -> Sheet:
-    """Return the CV from its page's HTML, with marks on checked numbers and on the owner's word."""
-    initial = name[:1].upper()
-    notes = list[str]()
-    known = {str(anchor(name)): (taken, tr_known(taken.measure.title)) for name, taken in world.measured.items()}
+    """Return the CV from its page's HTML. What was checked is a link, and all else is ordinary text.
+
+    A mark beside a number would become a part of it in a PDF's text, so there's none.
+    """
+    known = _list_checked(world)
+    without_tips = _CLAIM.sub(r"\1", _LINK_TO_SELF.sub("", html))
+    without_words, words = _WORD.subn(r"\1", without_tips)
+    linked = _FACT.sub(lambda link: link[0] if link["anchor"] in known else link["words"], without_words)
+
+    written = read_text(linked)
+    sections = tuple(Section(section.heading, _lay_out_jobs(section.body)) for section in written.sections)
+    text = Text(written.intro, sections)
+
+    checked = [known[link["anchor"]] for link in _FACT.finditer(linked)]
+    notes = list(dict.fromkeys(f"{title}: {taken.text}" for taken, title in checked))
+    checked_at = min((taken.observed_at for taken, _ in checked if taken.observed_at), default=None)
+    overflow = max(0.0, _measure(text, has_foot=bool(notes)) / PAGE_MM - 1)
+    return Sheet(text, notes, name[:1].upper(), bool(words), overflow, checked_at)
+
+
+def _list_checked(world: World) -> dict[str, tuple[Measurement, str]]:
+    """Return each measure with a value and each claim with a verdict, with its title, by its evidence's anchor."""
+    measurements = dict(world.measured.items())
     for taken in filter(None, map(world.measured.get, world.site.shown)):
-        known[str(anchor(taken.measure.id))] = (taken, tr_known(taken.measure.title))
+        measurements[taken.measure.id] = taken
+    checked = {}
+    for name, taken in measurements.items():
+        if not isinstance(taken.value, Missing):
+            checked[str(anchor(name))] = (taken, tr_known(taken.measure.title))
     for verdict in world.verdicts:
-        if verdict.taken:
-            known[str(anchor(verdict.claim.id))] = (verdict.taken, verdict.claim.sentence)
-
-    def mark_word(match: re.Match[str]) -> str:
-        mark = '<a class="kf-mark kf-mark--word" href="#word" aria-label="{}">{}</a>'
-        return f"{match[1]}{fill(mark, encode(tr('My word')), encode(initial))}"
-
-    def mark_fact(match: re.Match[str]) -> str:
-        link, id_, words = match.groups()
-        if id_ not in known:
-            return f'<span class="kf-word">{words}</span>'
-        taken, title = known[id_]
-        text = f"{title}: {taken.text}"
-        if text not in notes:
-            notes.append(text)
-        number = notes.index(text) + 1
-        mark = '<a class="kf-mark" href="{}" aria-label="{}">{}</a>'
-        label = encode(tr("Evidence {number}", number=number))
-        return f"{words}{fill(mark, link, label, number)}"
-
-    without_tips = _CLAIM.sub(r"\1", _LINK_TO_SELF.sub("", html))  # the footnotes have the values
-    marked = _WORD.sub(mark_word, _FACT.sub(mark_fact, without_tips))
-    written = read_text(marked)
-    text = Text(
-        written.intro, tuple(Section(section.heading, _lay_out_jobs(section.body)) for section in written.sections)
-    )
-    has_words = "kf-mark--word" in marked
-    overflow = max(0.0, _measure(text, len(notes) + has_words) / PAGE_MM - 1)
-    return Sheet(text, notes, initial, has_words, overflow)
+        if verdict.taken and verdict.outcome in ("holds", "fails"):
+            checked[str(anchor(verdict.claim.id))] = (verdict.taken, verdict.claim.sentence)
+    return checked
 
 
 def draw_code(address: str) -> Markup:
@@ -99,14 +110,14 @@ def _lay_out_jobs(body: Markup) -> Markup:
     return from_page("".join((intro, *jobs)))
 
 
-def _measure(text: Text, notes: int) -> float:
+def _measure(text: Text, *, has_foot: bool) -> float:
     """Return the height of the CV in millimetres, with the sizes in the stylesheet."""
-    height = 27.0 + 6 + _count(text.intro, 12, WIDE_MM) * 12 * 1.45 * PT_MM
+    height = _HEAD_MM + 6 + _count(text.intro, 12, WIDE_MM) * 12 * 1.45 * PT_MM
     for section in text.sections:
         jobs = len(_JOB.findall(section.body))
         lines = _count(section.body, 10.3, COLUMN_MM)
-        height += 9.6 + jobs * 11 * 1.4 * PT_MM + max(0, jobs - 1) * 4 + lines * 10.3 * 1.5 * PT_MM
-    return height + 6 + (1 + (notes + 1) // 2) * 9 * 1.4 * PT_MM
+        height += _HEADING_MM + jobs * 11 * 1.4 * PT_MM + max(0, jobs - 1) * 4 + lines * 10.3 * 1.5 * PT_MM
+    return height + (_FOOT_MM if has_foot else 0)
 
 
 def _count(html: Markup, size_pt: float, width_mm: float) -> int:
@@ -115,5 +126,5 @@ def _count(html: Markup, size_pt: float, width_mm: float) -> int:
 
     font = find_font("geist-latin", 100, 400)
     width = round(width_mm / (size_pt * PT_MM) * 100)
-    texts = (from_page(match[2]).striptags() for match in _LINES.finditer(html))
+    texts = (from_page(match[2]).striptags() for match in _LINES.finditer(remove_prompts(html)))
     return sum(len(wrap(text, font, width)) for text in texts)

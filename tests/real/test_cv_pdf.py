@@ -1,0 +1,145 @@
+"""The CV as an employer's software gets it: Chromium prints it, and pypdf and pdfminer read it."""
+
+import io
+import re
+
+import pypdf
+import pytest
+from bs4 import BeautifulSoup
+from pdfminer.high_level import extract_text
+
+from tests.engines.sites import SmallSite
+from tests.installing import ROOT
+from tests.real.servers.preview import serve
+
+READERS = {
+    "pypdf": lambda pdf: "\n".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(pdf)).pages),
+    "pdfminer": lambda pdf: extract_text(io.BytesIO(pdf)),
+}
+GUIDE = (ROOT / "guide/docs/how-to/write-your-portfolio.md").read_text("utf-8")
+EXAMPLE = re.search(r"## CV\n.*?```markdown\n(.*?)```", GUIDE, re.DOTALL)[1]
+UNTIDY = """\
+Certified in offices: [3](measure:nodes.total) nodes, [40](claim:mine) services, and **2** teams.
+
+## Work
+
+### Staff site reliability engineer and technical lead, Nordwestdeutsche Versicherungsgesellschaft | 03/2019 to 11/2026
+
+Berlin, then remote.
+
+- Ran [3](measure:nodes.total)
+    - of them at home
+- `kubectl` all day
+
+### Intern | 2018
+
+1. First
+2. Second
+
+## Languages
+
+Spanish
+"""
+FOOT = "Text with a dotted underline was checked on 22 November 2026, and links to its evidence."
+
+
+def write_site(folder, cv):
+    site = SmallSite(folder)
+    profile = {"name": "Ana Ibáñez", "role": "Engineer", "email": "ana@example.org", "cv": "cv.md"}
+    site.configure(snapshot=None, portfolio=profile)
+    site.write("docs/cv.md", cv)
+    return site
+
+
+def print_cv(browser, url):
+    with browser.page() as page:
+        page.goto(f"{url.rstrip('/')}/cv/")
+        page.evaluate("document.fonts.ready")
+        return page.pdf(prefer_css_page_size=True)
+
+
+def read_with_each(pdf):
+    return {name: " ".join(read(pdf).split()) for name, read in READERS.items()}
+
+
+def list_links(pdf):
+    notes = (note.get_object() for page in pypdf.PdfReader(io.BytesIO(pdf)).pages for note in page["/Annots"])
+    return {note["/A"]["/URI"] for note in notes}
+
+
+def test_the_demo_reads_as_it_was_written(published_site, serve_site, browser):
+    written = (ROOT / "docs/cv.md").read_text("utf-8").split("---\n")[2]
+    without_links = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", written)
+    without_marks = re.sub(r"(?m)^(#+|-) ", "", without_links).replace("|", "·")
+    expected = " ".join(f"{without_marks} {FOOT}".split())
+    assert "35 applications on 3 second-hand PCs" in expected
+
+    pdf = print_cv(browser, serve_site(published_site).url)
+    assert len(pypdf.PdfReader(io.BytesIO(pdf)).pages) == 1
+    for text in read_with_each(pdf).values():
+        head, _, body = text.partition(" github.com/example ")
+        assert head.startswith("Robin Example Platform engineer Valencia, Spain robin@example.net")
+        assert body == expected
+
+
+@pytest.mark.parametrize(
+    ("cv", "expected"),
+    [
+        (
+            EXAMPLE,
+            (
+                "Work Platform engineer, Example Ltd · 2022 to now "
+                "Moved 60 services to Kubernetes. Runs 35 applications at home."
+            ),
+        ),
+        (
+            UNTIDY,
+            (
+                "Certified in offices: 3 nodes, 40 services, and 2 teams. Work Staff site reliability engineer and "
+                "technical lead, Nordwestdeutsche Versicherungsgesellschaft · 03/2019 to 11/2026 Berlin, then remote. "
+                "Ran 3 of them at home kubectl all day Intern · 2018 1. First 2. Second Languages Spanish"
+            ),
+        ),
+    ],
+    ids=["the guide's example", "untidy"],
+)
+def test_every_word_and_number_comes_in_its_order(cv, expected, tmp_path, serve_site, browser):
+    site = write_site(tmp_path, cv)
+    site.succeed("build")
+    texts = read_with_each(print_cv(browser, serve_site(tmp_path / "site").url))
+    assert texts == dict.fromkeys(READERS, f"Ana Ibáñez Engineer ana@example.org small.example.org {expected} {FOOT}")
+
+
+def test_a_cv_that_is_too_long_loses_no_line(tmp_path, serve_site, browser):
+    lines = [f"Task {number} was done." for number in range(70)]
+    site = write_site(tmp_path, "## Work\n\n### Engineer | 2020\n\n" + "".join(f"- {line}\n" for line in lines))
+    site.succeed("build", "--no-strict")
+    pdf = print_cv(browser, serve_site(tmp_path / "site").url)
+    assert len(pypdf.PdfReader(io.BytesIO(pdf)).pages) == 2
+    for text in read_with_each(pdf).values():
+        assert text.endswith(" ".join(lines))
+
+
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_a_pdf_from_the_preview_leads_to_the_published_site(engine, tmp_path, browser):
+    write_site(tmp_path, f"{EXAMPLE}\nTODO: Ask for a raise.\n")
+    with serve(tmp_path, "kubefolio", "serve", engine=engine) as preview:
+        pdf = print_cv(browser, preview.url)
+    assert list_links(pdf) == {
+        "mailto:ana@example.org",
+        "https://small.example.org/",
+        "https://small.example.org/evidence/",
+        "https://small.example.org/evidence/#claim-applications-total",
+    }
+    for text in read_with_each(pdf).values():
+        assert "small.example.org" in text
+        assert "raise" not in text
+
+
+def test_a_cv_never_names_the_owners_computer(tmp_path):
+    site = write_site(tmp_path, EXAMPLE)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("https://small.example.org/", "http://127.0.0.1:8000/"))
+    site.succeed("build")
+    sheet = BeautifulSoup(site.read("site/cv/index.html"), "html.parser").select_one(".kf-sheet")
+    assert "127.0.0.1" not in str(sheet)
+    assert FOOT in sheet.text
