@@ -168,6 +168,7 @@ class Prose:
                     html = f"{above}{self.labels.in_html(self.lay_out(path, html, page))}"
                 except PageError as error:
                     self.errors.append(str(error))
+                html = drop_repeated_dates(html)
                 return f'<div lang="{code}">{html}</div>' if code else html
         head, heading, rest = html.partition("</h1>")
         if code and heading:

@@ -203,9 +203,11 @@ class Portfolio:
         with use_language(self.world.site.language):
             diagram = attempt(lambda: draw_diagram(world, view, applications))
             if isinstance(diagram, Missing):
-                return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing))
+                return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing), architecture="")
             figure = write_html(diagram, world, page)
-            return self._render("diagram", is_section=is_section, unread="", figure=figure)
+            leads_on = is_section and diagram.is_stack and world.site.places.has(ARCHITECTURE)
+            link = relative(page, f"{world.root}{ARCHITECTURE}") if leads_on else ""
+            return self._render("diagram", is_section=is_section, unread="", figure=figure, architecture=link)
 
     def _render_entries(self, heading: str, entries: tuple[Entry, ...]) -> Markup:
         """Return skills or outcomes; on a page made of blocks, as a section with this heading."""
