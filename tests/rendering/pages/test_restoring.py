@@ -232,3 +232,12 @@ def test_a_backup_is_not_in_a_folder_that_was_chosen_later(setting):
     (copy,) = find_answer(objects).copies
     assert (copy.last, copy.store, copy.replays_until) == (find_night(0), None, None)
     assert copy.destination == "unknown"
+
+
+@pytest.mark.parametrize(("runs", "is_explained"), [(["others", "good"], True), (["good", "others"], False)])
+def test_a_schedule_says_why_a_volumes_backup_is_newer_than_its_last_success(runs, is_explained):
+    shop = render_pages(read_objects(Life("Velero", runs).list_objects()))["applications/shop"]
+    (success,) = read_texts(shop, 'td[data-label="Last success"]')
+    (backup,) = re.findall(DATES["applications/shop"], read_text(shop))
+    assert success.startswith(backup) != is_explained
+    assert bool(re.search(f"the run of {backup} .* partly failed", success)) == is_explained

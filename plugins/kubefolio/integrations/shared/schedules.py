@@ -28,6 +28,8 @@ class Schedule:
     subjects: tuple[Reference, ...] = ()
     """The namespaces, claims or databases that it's for."""
     store: Store | None = None
+    last_partial_run: datetime | None = None
+    """When its last run ended that had errors, but can be restored from."""
 
 
 def keep_for(age: str | None) -> Retention:

@@ -164,6 +164,12 @@ def _read_success(entry: _Entry) -> Iterator[Line]:
             yield Line(
                 (), mark("not all volumes have a backup"), is_remark=True, audience="private", applications=owners
             )
+    # A volume's last backup can be from such a run, and is then newer than its schedule's last success.
+    partial_run = entry.schedule.last_partial_run
+    success = entry.schedule.last_success
+    if partial_run and (success is None or partial_run > success):
+        form = mark("the run of {0} partly failed, and only counts for the volumes that it saved")
+        yield remark(form, Moment(partial_run))
 
 
 LISTING = Listing[_Entry](
