@@ -156,7 +156,7 @@ def test_a_claim_that_is_only_mounted_is_drawn_without_a_size(tmp_path):
     write(tmp_path, {"apps.yaml": kustomization("apps", "./apps"), "apps/player.yaml": player})
     facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(tmp_path)), None).declared))
     (listed,) = applications(facts)
-    assert [describe_volume(World(facts, SITE), claim).size for claim in listed.claims] == ["Volume of unknown size"]
+    assert [describe_volume(World(facts, SITE), claim).size for claim in listed.claims] == ["Size not known"]
 
 
 def test_no_page_shows_the_name_that_is_guessed_for_a_charts_claim(pages):

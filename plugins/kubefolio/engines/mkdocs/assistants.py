@@ -31,6 +31,7 @@ _TAG = re.compile(r"<[^>]*>")
 _LINK_TARGET = re.compile(r"(?<=\]\()[^)]+")
 _MARKS = (
     (re.compile(r'<div class="kf-chart__.*?</div>'), ""),
+    (re.compile(r'<caption class="kf-common".*?</caption>'), ""),  # it repeats the table's cells
     (
         re.compile(
             r'<svg\b.*?</svg>|<a class="headerlink.*?</a>|<span class="kf-icon[^>]*>[^<]*',

@@ -106,10 +106,12 @@ class HtmlTable:
             return Markup()
         heads = []
         columns: list[list[str]] = []
+        common = [] if anchors else self._list_common_columns()
         for column, title in self.titles.items():
             sorting = f' data-sort="{column}"' if anchors else ""
             heads.append(f'<th role="columnheader" scope="col"{sorting}>{encode(title)}</th>')
-            columns.append(self._wrap_cells(column, is_first=not columns, is_sorted=bool(anchors)))
+            cells = self._wrap_cells(column, is_first=not columns, is_sorted=bool(anchors), is_common=column in common)
+            columns.append(cells)
         marks = [""] * len(self._rows)
         if anchors:
             marks = [
@@ -119,18 +121,36 @@ class HtmlTable:
         rows = [f'<tr role="row"{mark}>{" ".join(cells)} </tr>' for mark, *cells in zip(marks, *columns, strict=True)]
         listing = LISTINGS[self._table.key]
         shown = sum(row.rank != FOLDED for row in self._rows)
-        table = _assemble(listing.key, tr_known(listing.title), heads, rows[:shown]) if shown else Markup()
+        caption = self._render_caption(common)
+        table = _assemble(listing.key, tr_known(listing.title), heads, rows[:shown], caption) if shown else Markup()
         if folded := rows[shown:]:
             title = tr_known(listing.folded_title)
-            rest = _assemble(listing.key, title, [_SORTING.sub("", head) for head in heads], folded)
+            rest = _assemble(listing.key, title, [_SORTING.sub("", head) for head in heads], folded, caption)
             table += fill(_FOLD, title, len(folded), rest)
         return table
 
-    def _wrap_cells(self, column: str, *, is_first: bool, is_sorted: bool) -> list[str]:
+    def _list_common_columns(self) -> list[str]:
+        """Return the columns that have the same value in each of several rows."""
+        _names, *others = self._cells
+        return [column for column in others if len(self._rows) > 1 and len(set(self._cells[column])) == 1]
+
+    def _render_caption(self, common: Sequence[str]) -> str:
+        """Return what all rows have in common. A phone shows that instead of the same line in each card."""
+        if not common:
+            return ""
+        values = (
+            f'<div data-label="{encode(self.titles[column])}">{self._cells[column][0]}</div>' for column in common
+        )
+        title = encode(tr("For all of these"))
+        return f'<caption class="kf-common"><b>{title}</b> {" ".join(values)}</caption>'
+
+    def _wrap_cells(self, column: str, *, is_first: bool, is_sorted: bool, is_common: bool) -> list[str]:
         cells = self._cells[column]
         if is_first:
             return [f'<th role="rowheader" scope="row">{html}</th>' for html in cells]
         start = f'<td role="cell" data-label="{encode(self.titles[column])}"'
+        if is_common:
+            start += ' class="is-common"'
         if is_sorted and column in self._table.columns:
             position = self._table.columns.index(column)
             amounts = [_find_amount(row.cells[position]) for row in self._rows]
@@ -141,14 +161,14 @@ class HtmlTable:
         return [f"{start}>{html}</td>" for html in cells]
 
 
-def _assemble(key: str, title: str, heads: list[str], rows: list[str]) -> Markup:
+def _assemble(key: str, title: str, heads: list[str], rows: list[str], caption: str) -> Markup:
     is_long = len(rows) > _LONG
     size = _BATCH if is_long else _LONG
     batches = ("".join(rows[start : start + size]) for start in range(0, len(rows), size))
     body = '</tbody><tbody role="rowgroup" class="is-continued">'.join(batches)
     classes = f"kf-ref kf-ref--{key} is-long" if is_long else f"kf-ref kf-ref--{key}"
     html = (
-        f'<table class="{classes}" role="table" aria-label="{encode(title)}">'
+        f'<table class="{classes}" role="table" aria-label="{encode(title)}">{caption}'
         f'<thead role="rowgroup"><tr role="row">{" ".join(heads)} </tr></thead>'
         f'<tbody role="rowgroup">{body}</tbody></table>'
     )

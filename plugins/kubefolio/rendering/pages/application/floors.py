@@ -21,6 +21,7 @@ from kubefolio.model.selection import selects
 from kubefolio.model.software import plain, software_catalogue
 from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.version import COMMIT
+from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.condition import REASONS
 from kubefolio.rendering.pages.application.delivery import short_revision
 from kubefolio.rendering.pages.application.storage import Volume, count_nfs_mounts, describe_nfs_mounts, describe_volume
@@ -94,7 +95,8 @@ def list_floors(world: World, application: Application) -> tuple[Floor, ...]:
 
 
 def _draw_volume(world: World, claim: VolumeClaim) -> Volume:
-    volume = describe_volume(world, claim)
+    name = "" if claim.named_by else if_public(claim.name)
+    volume = replace(describe_volume(world, claim), name=name)
     return replace(volume, storage_class=name_class(claim)) if world.site.is_private else volume
 
 
