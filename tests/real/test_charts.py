@@ -20,7 +20,7 @@ from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
-from tests.rendering.pages.drawn import read_amount, read_charts
+from tests.rendering.pages.drawn import read_amount, read_charts, read_node_charts
 from tests.rendering.pages.measured import GIB, MIB, container, list_objects, show_application
 from tests.rendering.pages.rendered import read_rows, read_texts
 from tests.rendering.pages.test_metrics import VOLUMES, node, show
@@ -104,13 +104,13 @@ def spike(usual, peak):
 LIMITED = container(request=256, limit=512)
 CLOSE = "Came close to its limit"
 FITS = {
-    "spike": ([LIMITED], [use("spike", spike(150, 490))], ["490 MiB", "limit 512 MiB", CLOSE]),
+    "spike": ([LIMITED], [use("spike", spike(150, 490))], [CLOSE, "Highest", "Limit", "490 MiB", "512 MiB"]),
     "start-up": ([container(request=1024)], [use("start-up", spike(100, 800))], None),
     "replicas": ([LIMITED], [use("replicas", {ALWAYS: 300}, pod) for pod in "012"], None),
     "worst-replica": (
         [LIMITED],
         [use("worst-replica", {ALWAYS: mibs}, str(pod)) for pod, mibs in enumerate((200, 500, 200))],
-        ["500 MiB", "limit 512 MiB", CLOSE],
+        [CLOSE, "Highest", "Limit", "500 MiB", "512 MiB"],
     ),
     "scraped-twice": (
         [LIMITED],
@@ -124,33 +124,33 @@ FITS = {
             kill("replaced", "gone", 3 * DAY, {3 * DAY: 1, 2 * DAY: None}),
             use("replaced", {2 * DAY: 120}),
         ],
-        ["180 MiB", "limit 512 MiB", "Ran out of memory on 17 Jun"],
+        ["Ran out of memory", "Highest", "Limit", "When", "180 MiB", "512 MiB", "17 Jun"],
     ),
     "old-kill": ([LIMITED], [use("old-kill", {ALWAYS: 180}), kill("old-kill", "0", 20 * DAY, {ALWAYS: 1})], None),
     "sidecar": (
         [container(request=2048), container("proxy", request=64, limit=128, restartPolicy="Always")],
         [use("sidecar", {ALWAYS: 1900}), use("sidecar", {ALWAYS: 126}, container="proxy")],
-        ["126 MiB", "limit 128 MiB", CLOSE],
+        [CLOSE, "Highest", "Limit", "126 MiB", "128 MiB"],
     ),
     "lowered": (
         [LIMITED],
         [use("lowered", {ALWAYS: 900, 2 * DAY: 200})],
-        ["900 MiB", "limit 512 MiB", "Used more than the limit that it has now"],
+        ["Used more than the limit that it has now", "Highest", "Limit", "900 MiB", "512 MiB"],
     ),
     "no-request": (
         [container()],
         [use("no-request", spike(100, 300))],
-        ["300 MiB", "no request", "The scheduler doesn't count this memory"],
+        ["Has no request, so the scheduler doesn't count its memory", "Highest", "300 MiB"],
     ),
     "generous": (
         [container(request=4096)],
         [use("generous", spike(100, 1024))],
-        ["1 GiB", "request 4 GiB", "Reserves 3 GiB more in each pod"],
+        ["Requests more than it used", "Highest", "Requested", "Unused per pod", "1 GiB", "4 GiB", "3 GiB"],
     ),
     "modest": (
         [container(request=128)],
         [use("modest", spike(100, 1152))],
-        ["1.1 GiB", "request 128 MiB", "Used 1 GiB more than it requests"],
+        ["Used more than it requests", "Highest", "Requested", "Excess", "1.1 GiB", "128 MiB", "1 GiB"],
     ),
     "tiny-without-request": ([container()], [use("tiny-without-request", {4 * DAY: 3})], None),
     "tiny": ([container(request=32)], [use("tiny", {ALWAYS: 3})], None),
@@ -162,7 +162,7 @@ FITS = {
         None,
     ),
 }
-"""An application's containers, its series, and its row in the table."""
+"""An application's containers, its series, and its table: the finding, the headings and the values."""
 CROWD = {f"crowd-{number}": 100 * number for number in range(1, 12)}
 """The MiB of applications that request none."""
 
@@ -282,7 +282,7 @@ def store(request, samples, tmp_path_factory):
 
 MEMORY = "(node_memory_MemTotal_bytes - node_memory_MemAvailable_bytes)"
 DISK = "(node_filesystem_size_bytes - node_filesystem_avail_bytes)"
-ELM = ".kf-use tr:-soup-contains(elm)"
+ELM = "elm"
 SHOP = '{namespace="shop"}'
 CHARTS = {
     "cluster-cpu": ("metrics", "#cluster", 0, "sum(1 - irate(node_cpu_seconds_total[15m]))", 1),
@@ -305,7 +305,8 @@ Where samples are unevenly spaced, `rate` may leave out a part of its window, an
 @pytest.mark.parametrize("name", CHARTS)
 def test_a_reader_finds_the_stores_values_and_dates_in_a_chart(store, name):
     page, selector, place, promql, parts = CHARTS[name]
-    chart = read_charts(store.pages[page], selector)[place]
+    read = read_node_charts if selector == ELM else read_charts
+    chart = read(store.pages[page], selector)[place]
     truth = store.ask(promql)
     top, middle, bottom = chart.ticks
     assert middle == pytest.approx((top + bottom) / 2, rel=0.005)
@@ -320,7 +321,7 @@ def test_a_reader_finds_the_stores_values_and_dates_in_a_chart(store, name):
     assert all(min(abs(minute - other) for other in drawn) < 4 * HOUR for minute in truth)
 
     highest = max(truth, key=truth.get)
-    amount, day = re.fullmatch(r"Highest (?:point |≥ )?(.+), on (\d+ \w+).*", chart.words).groups()
+    amount, day = re.fullmatch(r"(?:Highest )?(?:point |≥ )?(.+?)(?:, on)? (\d+ \w+).*", chart.words).groups()
     assert (read_amount(amount), day) == (pytest.approx(truth[highest], rel=0.01), name_day(highest))
 
 
@@ -346,7 +347,10 @@ def test_there_is_no_line_for_a_limit_that_only_the_sidecar_has(store):
 
 @pytest.mark.parametrize("name", FITS)
 def test_a_container_is_listed_if_a_weeks_samples_show_that_it_does_not_fit(store, name):
-    assert read_rows(store.show(name), FIT, "Highest", "Set to", "Finding").get(name) == FITS[name][2]
+    page = store.show(name)
+    row = read_texts(page, "#fit :is(caption, thead th + th, td)")
+    assert (row or None) == FITS[name][2]
+    assert list(read_rows(page, FIT)) == ([name] if row else [])
 
 
 def test_an_unused_request_ranks_by_its_size_and_not_by_the_usage(store):

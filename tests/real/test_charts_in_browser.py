@@ -118,3 +118,17 @@ def test_paper_has_both_views_and_no_switch(url, browser):
 def test_the_theme_fits_into_the_50_kb_that_a_large_clusters_page_leaves(html):
     content = html[html.index('<section class="kf-in kf-top') : html.index('<div id="more">')]
     assert len(html.encode()) - len(content.encode()) < 50_000
+
+
+def test_a_chart_of_several_nodes_names_the_line_that_is_pointed_at_or_chosen_by_keyboard(url, browser):
+    with browser.page() as page:
+        page.goto(url)
+        chart = page.locator("#nodes .kf-chart").nth(1)
+        drawing, output = chart.locator("svg"), chart.locator("output")
+        box = drawing.bounding_box()
+        for height, node in ((0.05, "talos-w-01"), (0.95, "talos-cp-01")):
+            drawing.hover(position={"x": box["width"] / 2, "y": box["height"] * height})
+            expect(output).to_have_text(re.compile(rf"^{node}, 19 Nov.*%$"))
+        for key, node in (("ArrowDown", "talos-w-01"), ("ArrowDown", "talos-w-02"), ("ArrowUp", "talos-w-01")):
+            drawing.press(key)
+            expect(output).to_have_text(re.compile(rf"^{node}, 19 Nov.*%$"))

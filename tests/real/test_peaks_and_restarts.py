@@ -159,7 +159,7 @@ def test_the_pages_state_the_same_true_peak_whatever_the_minute_of_the_build(url
         (memory,) = read_charts(show_application(facts, name, SITE), ".kf-totals")
         assert memory.words == f"Highest {mibs} MiB, on {day_of(peak_age)}"
         assert read_rows(metrics, "#fit table", "Highest")[name] == [f"{mibs} MiB"]
-    assert read_charts(metrics, ".kf-use")[0].words == f"Highest 95%, on {day_of(NIGHT)}"
+    assert read_texts(metrics, ".kf-use td")[1] == f"95% {day_of(NIGHT)}"
     assert read_charts(metrics, "#cluster")[0].words == f"Highest ≥ 9.5 GiB, on {day_of(NIGHT)} (5-minute average)"
 
 

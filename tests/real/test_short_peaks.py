@@ -14,7 +14,7 @@ from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import NOW
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics
 from tests.real.test_peaks_and_restarts import SITE
-from tests.rendering.pages.drawn import read_charts
+from tests.rendering.pages.rendered import read_texts
 from tests.rendering.pages.test_metrics import node, show
 
 END_S = 6 * 3600
@@ -106,10 +106,12 @@ def test_a_peak_is_the_busiest_quarter_of_an_hour(highest, name):
 
 def test_the_first_minutes_after_a_boot_are_the_highest_but_no_average_of_15(url):
     story = Story("off-for-an-hour-30")
-    cpu, memory = read_charts(show(read(url, [story.name], story.burst + 170), SITE), ".kf-use")
-    assert (cpu.words, memory.words) == ("Highest ≥ 90%, on 20 Jun", "Highest 95%, on 20 Jun")
+    page = show(read(url, [story.name], story.burst + 170), SITE)
+    assert read_texts(page, ".kf-use td")[:2] == ["≥ 90% 20 Jun", "95% 20 Jun"]
+    assert read_texts(page, ".kf-use caption small") == ["CPU is an average of up to 15 minutes."]
 
 
 def test_a_chart_that_ends_early_says_when(url):
     assert "Last point on" not in show(read(url, ["running-30"]), SITE)
-    assert "Last point on 20 Jun, 0" in show(read(url, ["running-30", "crashed-15", "crashed-30", "crashed-60"]), SITE)
+    page = show(read(url, ["running-30", "crashed-15", "crashed-30", "crashed-60"]), SITE)
+    assert "Last point on 20 Jun, 0" in read_texts(page, "#nodes")[0]

@@ -88,8 +88,7 @@ def test_an_empty_disk_does_not_hide_a_full_one(clusters):
     page = show(clusters["whole"])
     name = clusters["whole"].nodes.known[0].name
     assert read_rows(page, NODES, "Fullest disk")[name] == ["97%"]
-    (words,) = read_texts(page, '.kf-use [data-label="All disks"] p')
-    assert " 14.7%" in words
+    assert read_rows(page, ".kf-use", "All disks")[name] == ["≥ 14.7%"]
 
 
 def test_a_volume_is_as_full_as_its_file_system(clusters):

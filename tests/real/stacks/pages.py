@@ -137,8 +137,8 @@ def _read_cells(prefix: str, cells: dict[str, str]) -> _Numbers:
 
 def _read_totals(metrics: Tag) -> _Numbers:
     headline = _read_text(metrics, "h1")
-    yield "headline/cpu", _find_amount(r"(\d+%) of CPU .* in use", headline)
-    yield "headline/memory", _find_amount(r"(\d+%) of memory in use", headline)
+    yield "headline/cpu", _find_amount(r"([\d.]+%) of CPU .* in use", headline)
+    yield "headline/memory", _find_amount(r"([\d.]+%) of memory in use", headline)
     for total in metrics.select(".kf-totals > div"):
         if (resource := _COLUMNS.get(_read_text(total, "dt"))) in ("cpu", "memory", "disk"):
             text = _read_text(total, "dd")
@@ -174,14 +174,14 @@ def _find_node_names(inventory: dict[str, dict[str, str]], cluster: Cluster) -> 
 def _read_nodes(metrics: Tag, names: dict[str, str]) -> _Numbers:
     """Yield the present shares and the peaks, and how many rows have a share but aren't about a real node."""
     strangers = 0
-    for heading, cells in _list_rows(metrics, "#nodes .kf-amounts"):
+    for heading, cells in _list_rows(metrics, "#nodes .is-shares"):
         numbers = list(_read_cells(f"node/{names.get(heading)}", cells))
         strangers += heading not in names and any(shown for name, shown in numbers if not name.endswith("pods"))
         yield from numbers
     for heading, cells in _list_rows(metrics, "#nodes .kf-use"):
         strangers += heading not in names
         for resource, text in zip(("cpu", "memory", "disk"), cells.values(), strict=True):
-            yield f"peak/{names.get(heading)}/{resource}", _find_amount(_PEAK, text)
+            yield f"peak/{names.get(heading)}/{resource}", _read_amount(text)
     yield "node/rows-of-no-node", _read_amount(str(strangers))
 
 

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from bs4 import BeautifulSoup, Tag
 
 _SIZES = {"": 1, "CPU": 1, "%": 0.01, "B": 1, "KiB": 2**10, "MiB": 2**20, "GiB": 2**30, "TiB": 2**40}
+_LINE = ":is(svg, [data-line]) > path:not([class])"
 _NUMBER = r"-?\d[\d,]*(?:\.\d+)?(?:e[-+]\d+)?"
 
 
@@ -31,11 +32,24 @@ def read_amount(text: str) -> float:
 
 
 def read_charts(page: str, selector: str) -> list[Chart]:
-    """Return the charts in the elements that a CSS selector finds."""
-    return [_read_chart(chart) for chart in BeautifulSoup(page, "html.parser").select(f"{selector} .kf-chart")]
+    """Return the charts in the elements that a CSS selector finds. One with several lines counts once for each."""
+    charts = BeautifulSoup(page, "html.parser").select(f"{selector} .kf-chart")
+    return [_read_chart(chart, line) for chart in charts for line in chart.select(_LINE)]
 
 
-def _read_chart(chart: Tag) -> Chart:
+def read_node_charts(page: str, node: str) -> list[Chart]:
+    """Return the lines that have a node's colour in "Node history", each with the words of its cell in the table."""
+    html = BeautifulSoup(page, "html.parser")
+    (row,) = html.select(f".kf-use tbody tr:-soup-contains({node})")
+    colour = row.select_one(".kf-key")["data-line"]
+    charts = []
+    for chart, cell in zip(html.select(".kf-trends .kf-chart"), row.select("td"), strict=True):
+        line = chart.select_one(f'[data-line="{colour}"] > path')
+        charts.append(_read_chart(chart, line)._replace(words=" ".join(cell.text.split())))
+    return charts
+
+
+def _read_chart(chart: Tag, drawn: Tag) -> Chart:
     def read(selector: str) -> list[str]:
         return [" ".join(element.text.split()) for element in chart.select(selector)]
 
@@ -48,7 +62,7 @@ def _read_chart(chart: Tag) -> Chart:
         return ticks[0] + (y - top) / height * (ticks[-1] - ticks[0])
 
     runs = []
-    for run in chart.select_one("svg > path:not([class])")["d"].split("M")[1:]:
+    for run in drawn["d"].split("M")[1:]:
         numbers = list(map(float, run.split()))
         pairs = dict.fromkeys(zip(numbers[::2], numbers[1::2], strict=True))
         runs.append([((x - left) / width, measure(y)) for x, y in pairs])
@@ -56,4 +70,4 @@ def _read_chart(chart: Tag) -> Chart:
     for line in chart.select("path[class]"):
         (legend,) = read(f"p .{line['class'][0]}")
         marks[legend] = measure(float(re.findall(_NUMBER, line["d"])[1]))
-    return Chart(ticks, read(".kf-chart__x span"), runs, marks, read("p span")[0])
+    return Chart(ticks, read(".kf-chart__x span"), runs, marks, next(iter(read("p span")), ""))

@@ -4,6 +4,7 @@ import csv
 from datetime import timedelta
 
 import pytest
+from bs4 import BeautifulSoup
 from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
@@ -11,6 +12,7 @@ from benchmarks.world import build_world
 from kubefolio.facts.base import Missing, Origin, Partial, Reading
 from kubefolio.facts.cluster import NodeUsage, PodUsage
 from kubefolio.facts.metrics import Point, Series
+from kubefolio.measures import measure_all
 from kubefolio.measures.promql import BY_ID
 from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
@@ -33,7 +35,7 @@ from tests.scenarios.objects import found
 
 GIB = 2**30
 PRIVATE = Site(edition="private")
-NODES = "#nodes .kf-amounts"
+NODES = "#nodes .is-shares"
 APPLICATIONS = "#applications table:first-of-type"
 VOLUMES = "#volumes table"
 USED = ("CPU", "Memory")
@@ -95,7 +97,7 @@ def with_exporters(facts, hours_ago):
 
 def test_requests_are_called_requests_and_leave_out_pods_that_hold_no_place():
     page = show(CLUSTER)
-    assert read_texts(page, "h1") == ["Metrics: Pods request 25% of CPU and 37% of memory"]
+    assert read_texts(page, "h1") == ["Metrics: Pods request 25% of CPU and 37.5% of memory"]
     assert read_texts(page, TOTALS) == ["2 CPU of 8 CPU allocatable", "6 GiB of 16 GiB allocatable"]
     assert read_rows(page, NODES, *REQUESTED) == {"ash.lan": ["25%", "50%"], "elm.lan": ["25%", "25%"]}
     assert read_rows(page, APPLICATIONS, *REQUESTED) == {"shop": ["2 CPU", "6 GiB"]}
@@ -117,8 +119,8 @@ def test_a_node_whose_series_ended_is_in_no_total_and_keeps_its_history():
     assert read_texts(page, TOTALS) == ["2 CPU of 5 CPU", "4 GiB of 10 GiB", "40% of capacity"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 3
     assert read_rows(page, NODES, *USED, "All disks") == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
-    words = "All points at 40% Last point on 20 Nov, 11:00 UTC"
-    assert read_texts(page, ".kf-use tr:-soup-contains(elm) .kf-chart p") == [words] * 3
+    words = "≥ 40% 13 Nov Last point on 20 Nov, 11:00 UTC"
+    assert read_texts(page, ".kf-use tr:-soup-contains(elm) td") == [words] * 3
     assert "What requests the most" in page
 
 
@@ -315,3 +317,17 @@ def test_only_an_idle_application_uses_0_cpu(cores, text):
     _label, detail = next(list_running_facts(world, world.applications[0]))
     assert " ".join(detail.unescape().split()) == f"{text}, 1 GiB"
     assert read_rows(show(facts), APPLICATIONS, *USED) == {"wiki": [text, "1 GiB"]}
+
+
+def test_the_headline_has_the_shares_that_a_result_shows():
+    measured = measure_all(CLUSTER)
+    cpu, memory = (measured[f"{resource}.requested_share"].amount for resource in ("cpu", "memory"))
+    assert "." in memory
+    assert read_texts(show(CLUSTER), "h1") == [f"Metrics: Pods request {cpu} of CPU and {memory} of memory"]
+
+
+def test_a_line_of_a_node_with_an_alias_has_the_name_of_its_row():
+    page = show(public(add_week(CLUSTER)), Site())
+    lines = BeautifulSoup(page, "html.parser").select(".kf-trends > :first-child [data-label]")
+    assert len(lines) == 2
+    assert [line["data-label"] for line in lines] == read_texts(page, ".kf-key")

@@ -79,11 +79,11 @@ def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
         points = tuple(Point(start + timedelta(hours=hour), value) for hour, value in values.items())
         return (Series(((U("nodename"), U("a")),), points),) if one.id == "node.cpu" else one.known
 
-    drawing, peak = view(with_series(fall), WITHOUT_METRICS).machines.rows["a"][0]
-    (chart,) = read_charts(drawing, "")
+    history = view(with_series(fall), WITHOUT_METRICS).machines
+    (chart,) = read_charts(history.charts[0], "")
     hours = [[(round(168 * place), round(share, 2)) for place, share in run] for run in chart.runs]
     assert hours == [[(0, 0.9), (1, 0.5), (2, 0.1)], [(100, 0.3)]]
-    assert peak == "≥\N{NO-BREAK SPACE}90%"
+    assert history.rows["a"][0].highest == "≥\N{NO-BREAK SPACE}90%"
 
 
 @pytest.mark.parametrize("hours", [0, 11, 13, 22])

@@ -2,6 +2,7 @@
 (() => {
   const DAY_S = 86400;
   const MOVES = { ArrowLeft: -1, ArrowRight: 1, PageUp: -12, PageDown: 12, Home: -Infinity, End: Infinity };
+  const LINE_MOVES = { ArrowUp: -1, ArrowDown: 1 };
 
   // The line's coordinates are steps since the start, and values with their sign reversed.
   const readPoints = (line) => {
@@ -19,31 +20,49 @@
     return `${time}: ${amount}${unit === "%" ? "" : " "}${unit}`.trim();
   };
 
+  const findLeast = (numbers) => numbers.indexOf(Math.min(...numbers));
+
   const activate = (chart) => {
     const drawing = chart.querySelector("svg");
-    const line = drawing.lastElementChild;
+    const lines = [...drawing.querySelectorAll(":not(.is-dots) > path:not([class])")];
     const output = chart.appendChild(document.createElement("output"));
     const cursor = document.createElementNS(drawing.namespaceURI, "path");
     const box = drawing.viewBox.baseVal;
-    let points = null;
+    const pointsByLine = [];
+    let chosenLine = 0;
     let chosen = null;
-    const list = () => (points ??= readPoints(line));
+    const list = (line = chosenLine) => (pointsByLine[line] ??= readPoints(lines[line]));
+    const findPlace = (line, step) => findLeast(list(line).map(([x]) => Math.abs(x - step)));
 
     const choose = (place) => {
       chosen = Math.max(0, Math.min(list().length - 1, place));
-      cursor.setAttribute("d", `M${points[chosen][0]} ${box.y}v${box.height}`);
+      cursor.setAttribute("d", `M${list()[chosen][0]} ${box.y}v${box.height}`);
       drawing.append(cursor);
-      output.textContent = describe(drawing.dataset, points[chosen]);
+      const { label } = lines[chosenLine].parentElement.dataset;
+      const words = describe(drawing.dataset, list()[chosen]);
+      output.textContent = label ? `${label}, ${words}` : words;
+    };
+    const changeLine = (move) => {
+      const [step] = list().at(chosen ?? -1);
+      chosenLine = (chosenLine + move + lines.length) % lines.length;
+      choose(findPlace(chosenLine, step));
     };
     const clear = () => {
       chosen = null;
       cursor.remove();
       output.textContent = "";
     };
-    const point = ({ clientX }) => {
-      const { left, width } = drawing.getBoundingClientRect();
-      const distances = list().map(([x]) => Math.abs(x - ((clientX - left) / width) * box.width));
-      choose(distances.indexOf(Math.min(...distances)));
+    const point = ({ clientX, clientY }) => {
+      const { left, top, width, height } = drawing.getBoundingClientRect();
+      const step = ((clientX - left) / width) * box.width;
+      const distances = lines.map((_, line) => {
+        const [x, value] = list(line)[findPlace(line, step)];
+        const pointX = left + (x / box.width) * width;
+        const pointY = top + ((-value - box.y) / box.height) * height;
+        return Math.hypot(pointX - clientX, pointY - clientY);
+      });
+      chosenLine = findLeast(distances);
+      choose(findPlace(chosenLine, step));
     };
 
     cursor.setAttribute("class", "is-cursor");
@@ -54,9 +73,14 @@
     drawing.addEventListener("blur", clear);
     drawing.addEventListener("keydown", (event) => {
       if (event.key === "Escape") clear();
-      if (!(event.key in MOVES) || event.altKey || event.metaKey) return;
-      event.preventDefault();
-      choose((chosen ?? list().length) + MOVES[event.key]);
+      if (event.altKey || event.metaKey) return;
+      if (event.key in MOVES) {
+        event.preventDefault();
+        choose((chosen ?? list().length) + MOVES[event.key]);
+      } else if (event.key in LINE_MOVES && lines.length > 1) {
+        event.preventDefault();
+        changeLine(LINE_MOVES[event.key]);
+      }
     });
   };
 

@@ -1,4 +1,4 @@
-"""The site's chart: a line over time, with both axes and its highest value in words.
+"""The site's chart: a line over time, with both axes and its highest value in words, or several lines to compare.
 
 The line's coordinates are the values themselves, in the unit of the axis, so `chart.js` reads them from the drawing.
 Labels are HTML, which keeps its size while the drawing stretches.
@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from decimal import Decimal
 from functools import lru_cache
@@ -52,9 +52,10 @@ _MARK = '<path class="is-{}" d="M0 {}H{}"/>'
 _CHART = (
     '<div class="kf-chart" data-search-exclude><div class="kf-chart__y" aria-hidden="true">{}</div>'
     '<svg viewBox="0 {} {} {}" preserveAspectRatio="none" role="img" aria-label="{}"'
-    ' data-start="{}" data-step="{}" data-unit="{}">{}<path d="{}"/></svg>'
-    '<div class="kf-chart__x" aria-hidden="true">{}</div><p><span>{}</span>{}</p></div>'
+    ' data-start="{}" data-step="{}" data-unit="{}">{}</svg>'
+    '<div class="kf-chart__x" aria-hidden="true">{}</div>{}</div>'
 )
+_NO_WORDS = Markup()
 
 
 class Window(NamedTuple):
@@ -72,6 +73,14 @@ class Mark(NamedTuple):
     """`requested` or `limit`."""
     value: float
     text: str
+
+
+class _Axis(NamedTuple):
+    """The ends of the vertical axis, in its own unit."""
+
+    top: float
+    bottom: float
+    symbol: str
 
 
 class _Frame(dict[datetime, tuple[float, str]]):
@@ -106,7 +115,7 @@ def draw_chart(
     The axis has the unit of the capacity, or else of `headline`, the present amount that stands above the chart.
     Without `peaks`, nothing is known about the time between two points, and the words only describe the points.
     """
-    shown = points[bisect_left(points, window.start, key=_TIME) :]
+    shown = crop(points, window)
     if not shown:
         return Markup()
     peak = max(shown, key=_VALUE)
@@ -128,39 +137,89 @@ def draw_chart(
 
     frame = _lay_out(window, current_language().code)
     shapes = [fill(_MARK, mark.kind, _write_number(-mark.value / divisor), frame.steps) for mark in drawn]
-    line = _trace(shown, frame, divisor)
-    if dots := "".join(_LONE_POINT.findall(line)):
-        shapes.append(fill('<g class="is-dots"><path d="{}"/></g>', dots))
-    legend = _write_legend(marks, drawn, shown, window)
+    shapes.append(_draw_line(shown, frame, divisor))
     # "Highest" below the chart must not be less than the present amount above it.
     stated_peak = Point(window.end, headline) if peaks and headline > peak.value else peak
+    peak_words = _describe_peak(stated_peak, lowest if len(shown) > 1 else None, unit, window, peaks)
+    words = fill("<p><span>{}</span>{}</p>", peak_words, _write_legend(marks, drawn, shown, window))
+    return _assemble(title, window, _Axis(axis_top, axis_bottom, symbol), shapes, words)
+
+
+def compare_shares(title: str, lines: Mapping[str, Sequence[Point]], window: Window) -> Markup:
+    """Return a chart with a line for each name; nothing without points. The points must be in the window.
+
+    It has no legend. Its lines are numbered in their order, and `.kf-key` shows the colour of a number.
+    """
+    shares = [point.value for points in lines.values() for point in points]
+    if not shares:
+        return Markup()
+    divisor, symbol = _choose_scale("ratio", 1)
+    top = _round_up(max(shares) / divisor, is_whole=True)
+    bottom = -_round_up(-min(shares) / divisor, is_whole=True) if min(shares) < 0 else 0
+    frame = _lay_out(window, current_language().code)
+    shapes = [
+        fill('<g data-line="{}" data-label="{}">{}</g>', number, encode(name), _draw_line(points, frame, divisor))
+        for number, (name, points) in enumerate(lines.items())
+        if points
+    ]
+    return _assemble(title, window, _Axis(top, bottom, symbol), shapes)
+
+
+def crop(points: Sequence[Point], window: Window) -> Sequence[Point]:
+    """Return the points, which are in order of time, from the window's start."""
+    return points[bisect_left(points, window.start, key=_TIME) :]
+
+
+def _assemble(title: str, window: Window, axis: _Axis, shapes: Sequence[Markup], words: Markup = _NO_WORDS) -> Markup:
+    language = current_language().code
+    frame = _lay_out(window, language)
     return fill(
         _CHART,
-        _label_values(axis_top, axis_bottom, symbol, current_language().code),
-        _write_number(0 - axis_top),
+        _label_values(axis.top, axis.bottom, axis.symbol, language),
+        _write_number(0 - axis.top),
         frame.steps,
-        _write_number(axis_top - axis_bottom),
+        _write_number(axis.top - axis.bottom),
         encode(title),
         frame.start,
         window.step_s,
-        symbol,
+        axis.symbol,
         Markup().join(shapes),
-        line,
         frame.dates,
-        _describe_peak(stated_peak, lowest if len(shown) > 1 else None, unit, window, peaks),
-        legend,
+        words,
     )
+
+
+def _draw_line(points: Sequence[Point], frame: _Frame, divisor: float) -> Markup:
+    trace = _trace(points, frame, divisor)
+    line = fill('<path d="{}"/>', trace)
+    if dots := "".join(_LONE_POINT.findall(trace)):
+        return fill('<g class="is-dots"><path d="{}"/></g>{}', dots, line)
+    return line
 
 
 def _write_legend(marks: Sequence[Mark], drawn: Sequence[Mark], points: Sequence[Point], window: Window) -> Markup:
     """Return the marks' texts, the drawn ones first, and the time of the last point if the line ends early."""
     legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
     legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
+    if early_end := describe_early_end(points, window):
+        legend.append(fill(" <span>{}</span>", early_end))
+    return Markup().join(legend)
+
+
+def describe_early_end(points: Sequence[Point], window: Window) -> str:
+    """Return when a line ends; empty if it reaches the window's end."""
     ends_early = (window.end - points[-1].at).total_seconds() >= window.step_s / 2
     if ends_early and len(points) > 1 and window.step_s < _DAY_S:
-        until = format_day(points[-1].at, window.end, clock=True)
-        legend.append(fill(" <span>{}</span>", tr("Last point on {time} UTC", time=until)))
-    return Markup().join(legend)
+        return tr("Last point on {time} UTC", time=format_day(points[-1].at, window.end, clock=True))
+    return ""
+
+
+def find_peak(top: Point, peaks: Peaks | None) -> tuple[Point, bool]:
+    """Return the earliest of the highest values, given a line's highest point, and whether the truth may be higher."""
+    if not peaks:
+        return top, True
+    peak = min((*peaks.points, top), key=lambda point: (-point.value, point.at))
+    return peak, peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at steps
 
 
 def format_amount(value: float, unit: Unit) -> str:
@@ -211,7 +270,7 @@ def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window,
     They say "Highest ≥" if the value is an average, or comes from one of several containers. They say "Highest point"
     if only the chart's points are known, as for disks, the history and the owner's queries.
     """
-    peak = max((*peaks.points, top), key=lambda point: (point.value, window.end - point.at)) if peaks else top
+    peak, may_be_higher = find_peak(top, peaks)
     amount = format_amount(peak.value, unit)
     is_flat = (
         lowest is not None and isclose(peak.value, lowest, rel_tol=_STEADY) and format_amount(lowest, unit) == amount
@@ -221,7 +280,6 @@ def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window,
     if is_flat:
         return tr("All points at {amount}", amount=amount)
     day = format_day(peak.at, window.end)
-    may_be_higher = not peaks or peaks.is_partial or peaks.average_minutes > 0  # averages are only taken at steps
     if not peaks or (may_be_higher and is_upper_bound(amount)):
         return tr("Highest point {amount}, on {day}", amount=amount, day=day)
     words = tr("Highest {amount}, on {day}", amount=qualify(amount, is_partial=may_be_higher), day=day)

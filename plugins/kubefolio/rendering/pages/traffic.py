@@ -51,6 +51,8 @@ class TrafficView:
     bars_label: str
     chart: Markup = _NO_CHART
     """The requests on each day, which the page shows instead of the bars."""
+    scope: str = ""
+    """Which applications all figures cover, as in `for all applications`; empty on an application's page."""
 
 
 def describe_traffic(world: World, application: Application | None = None) -> TrafficView | None:
@@ -69,6 +71,7 @@ def describe_traffic(world: World, application: Application | None = None) -> Tr
         bars=_list_bars(counted.tallies, counted.traffic.observed[-1][0]),
         bars_label=tr("Requests on each day: {least} to {most}", least=least, most=most),
         chart=_draw_days(counted.tallies, counted.traffic.observed[-1][0]),
+        scope=next((each.scope for each in taken if each.scope), ""),
     )
 
 
@@ -88,12 +91,7 @@ def _build_figure(taken: Measurement, label: str) -> Figure:
         text = taken.amount
     elif taken.bounds == (taken.value, inf):
         text = tr("at least {amount}", amount=text)
-    return Figure(
-        text,
-        label,
-        ", ".join(filter(None, (taken.qualifier, taken.scope))),
-        value if isinstance(value, Missing) else None,
-    )
+    return Figure(text, label, taken.qualifier, value if isinstance(value, Missing) else None)
 
 
 def _draw_days(tallies: tuple[Tally, ...], last_day: date) -> Markup:

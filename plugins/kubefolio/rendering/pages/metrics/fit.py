@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from kubefolio.core.language import tr
+from kubefolio.core.language import mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.measures.promql import answer
@@ -13,10 +13,18 @@ from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.rankings import link_application
-from kubefolio.rendering.pages.parts import Link, format_size
+from kubefolio.rendering.pages.parts import Detail, Link, format_size
 
 _MOST = 10
 _URGENT = ("killed", "over", "close")
+_FINDINGS = {
+    "killed": mark("Ran out of memory"),
+    "over": mark("Used more than the limit that it has now"),
+    "close": mark("Came close to its limit"),
+    "no-request": mark("Has no request, so the scheduler doesn't count its memory"),
+    "low-request": mark("Used more than it requests"),
+    "unused": mark("Requests more than it used"),
+}
 
 
 class FitRow(NamedTuple):
@@ -26,8 +34,11 @@ class FitRow(NamedTuple):
     container: str
     highest: str
     setting: str
+    """Its limit if it's urgent, else its request; empty if the finding is that it has none."""
     finding: str
+    """The same words for all containers with this problem, which share a table."""
     is_urgent: bool
+    detail: Detail | None = None
 
 
 def list_misfits(world: World) -> tuple[list[FitRow], int]:
@@ -63,27 +74,23 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
     is_urgent = misfit.problem in _URGENT
     if is_urgent:
         limit = container.memory_limit
-        setting = tr("limit {size}", size=format_size(limit)) if limit else tr("no limit")
+        setting = format_size(limit) if limit else tr("no limit")
     else:
         request = container.memory_request
-        setting = tr("request {size}", size=format_size(request)) if request else tr("no request")
+        setting = format_size(request) if request else ""
     has_own_name = misfit.workload not in (*misfit.application.names, container.name)
     names = (misfit.workload, container.name) if has_own_name else (container.name,)
     name = ": ".join(filter(if_public, names))
     link = link_application(world, misfit.application)
     highest = format_size(misfit.highest_bytes) if misfit.highest_bytes else tr("not measured")
-    return FitRow(link, name, highest, setting, _word(world, misfit), is_urgent)
+    return FitRow(link, name, highest, setting, tr(_FINDINGS[misfit.problem]), is_urgent, _find_detail(world, misfit))
 
 
-def _word(world: World, misfit: Misfit) -> str:
+def _find_detail(world: World, misfit: Misfit) -> Detail | None:
     if misfit.killed_at:
-        return tr("Ran out of memory on {day}", day=format_day(misfit.killed_at, world.observed_at))
-    if misfit.problem == "over":
-        return tr("Used more than the limit that it has now")
-    if misfit.problem == "close":
-        return tr("Came close to its limit")
-    if misfit.problem == "no-request":
-        return tr("The scheduler doesn't count this memory")
+        return Detail(tr("When"), format_day(misfit.killed_at, world.observed_at))
     if misfit.problem == "low-request":
-        return tr("Used {size} more than it requests", size=format_size(misfit.bytes_at_stake))
-    return tr("Reserves {size} more in each pod", size=format_size(misfit.bytes_at_stake))
+        return Detail(tr("Excess"), format_size(misfit.bytes_at_stake))
+    if misfit.problem == "unused":
+        return Detail(tr("Unused per pod"), format_size(misfit.bytes_at_stake))
+    return None

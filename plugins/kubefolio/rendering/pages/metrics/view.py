@@ -10,6 +10,7 @@ from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of, observation_times
 from kubefolio.facts.merge import seen
+from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, World
@@ -22,7 +23,7 @@ from kubefolio.rendering.pages.metrics.rankings import Ranking, rank_application
 from kubefolio.rendering.pages.metrics.totals import Total, add_up
 from kubefolio.rendering.pages.metrics.volumes import VolumeRow, rank_volumes
 from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
-from kubefolio.rendering.pages.reliability.machines import MachineTable, build_machine_table
+from kubefolio.rendering.pages.reliability.machines import NodeHistory, build_node_history
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 
 _NEEDS = fields_of("kubernetes", "prometheus")
@@ -50,7 +51,7 @@ class _MetricsView:
     node_source: Source
     node_resources: list[Resource]
     nodes: list[NodeRow]
-    machines: MachineTable
+    machines: NodeHistory | None
     volumes: list[VolumeRow]
     compared_volumes: int
     all_volumes: int
@@ -94,7 +95,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         node_source=load.source,
         node_resources=list(load.shares),
         nodes=load.list_rows() if any(load.shares.values()) else [],
-        machines=build_machine_table(world),
+        machines=build_node_history(world),
         volumes=volumes,
         compared_volumes=compared_volumes,
         all_volumes=len(seen(facts.volume_claims)),
@@ -120,7 +121,7 @@ def _write_headline(source: Source, totals: Mapping[Resource, Total | None]) -> 
         total = totals[resource]
         if total is None or total.coverage or total.bar.length is None:
             return ""
-        shares[resource.name] = format_share(total.bar.length, source)
+        shares[resource.name] = _format_whole_share(total.bar.length)
     if source == "requests" and all(total and (total.bar.length or 0) < LEAST_SHARE for total in totals.values()):
         headline = tr("Pods request next to no CPU or memory")
     elif source == "requests":
@@ -128,6 +129,11 @@ def _write_headline(source: Source, totals: Mapping[Resource, Total | None]) -> 
     else:
         headline = tr("{cpu} of CPU and {memory} of memory in use", **shares)
     return headline[0].upper() + headline[1:]
+
+
+def _format_whole_share(share: float) -> str:
+    """Return a share of the cluster with the digits that its measure has in a claim or a result."""
+    return format_share(share, "Prometheus") if share < LEAST_SHARE else format_value(share, "ratio")
 
 
 def _explain_no_charts(world: World) -> Missing | None:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_percent, mark, tr
+from kubefolio.core.language import mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point
@@ -20,7 +20,15 @@ from kubefolio.measures.promql import answer
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.model.usage.peaks import Peaks
-from kubefolio.rendering.components.chart import draw_chart
+from kubefolio.rendering.components.chart import (
+    Window,
+    compare_shares,
+    crop,
+    describe_early_end,
+    find_peak,
+    format_amount,
+)
+from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.base import World
 
@@ -45,32 +53,44 @@ USES = (
 )
 
 
-class UsageCell(NamedTuple):
+class NodeWeek(NamedTuple):
     """A week of one resource of a node."""
 
-    drawing: Markup
-    peak: str
+    points: Sequence[Point]
+    peaks: Peaks | None
+    highest: str
+    """Empty if nothing was measured."""
+    day: str = ""
+    early_end: str = ""
 
 
 @frozen
-class MachineTable:
-    """The usage of nodes."""
+class NodeHistory:
+    """A chart for each resource with a line for each node, and the nodes' highest values."""
 
     titles: list[str]
-    rows: dict[str, list[UsageCell]]
-    """By the name of the node."""
+    charts: list[Markup]
+    rows: dict[str, list[NodeWeek]]
+    """By the name of the node, in the order of the lines."""
     note: str
     """Says so if only some nodes have a row."""
 
+    @property
+    def has_cpu_averages(self) -> bool:
+        """Return whether the highest values of CPU are known to be averages."""
+        return any(cpu.peaks for cpu, *_others in self.rows.values())
 
-def build_machine_table(world: World) -> MachineTable:
-    """Return the usage of all nodes, or of the fullest in a large cluster."""
+
+def build_node_history(world: World) -> NodeHistory | None:
+    """Return the usage of all nodes, or of the fullest in a large cluster; None if none was measured."""
     columns = [read_node_usage(world, resource.query) for resource in USES]
     between = [_read_peaks(world, resource.query) for resource in USES]
     peaks: dict[str, float] = defaultdict(float)
     for column in (*columns, *between):
         for name, points in column.items():
             peaks[name] = max(peaks[name], *(point.value for point in points))
+    if not peaks:
+        return None
     names = sorted(peaks)
     note = ""
     if len(names) > MAX_NODES:
@@ -79,13 +99,15 @@ def build_machine_table(world: World) -> MachineTable:
         note = tr(
             "The {count} fullest of {whole}. The median is {share}.", count=FULLEST, whole=len(peaks), share=share
         )
-    rows = {}
-    for name in names:
-        rows[name] = [
-            _draw_usage(world, use, column.get(name, ()), highest.get(name, ()))
-            for use, column, highest in zip(USES, columns, between, strict=True)
-        ]
-    return MachineTable([_title(world, resource) for resource in USES], rows, note)
+    window = world.find_week(HOUR_S)
+    rows: dict[str, list[NodeWeek]] = {name: [] for name in names}
+    charts = []
+    for resource, column, highest in zip(USES, columns, between, strict=True):
+        lines = {name: crop(column.get(name, ()), window) for name in names}
+        charts.append(compare_shares(tr(resource.title), lines, window))
+        for name, line in lines.items():
+            rows[name].append(_describe_week(resource, line, highest.get(name, ()), window))
+    return NodeHistory([_title(world, resource) for resource in USES], charts, rows, note)
 
 
 def read_node_usage(world: World, query: str) -> dict[str, tuple[Point, ...]]:
@@ -99,16 +121,14 @@ def _read_peaks(world: World, query: str) -> dict[str, tuple[Point, ...]]:
     return index_by_node(world.facts, answer_beside(world.facts, world.site.catalogue, f"{query}_peak", query))
 
 
-def _draw_usage(world: World, resource: Resource, points: Sequence[Point], highest: Sequence[Point]) -> UsageCell:
-    """Return a chart of the week, and the peak."""
+def _describe_week(resource: Resource, points: Sequence[Point], between: Sequence[Point], window: Window) -> NodeWeek:
     if not points:
-        return UsageCell(Markup(), tr("not measured"))
-    peak = max(point.value for point in (*points, *highest))
+        return NodeWeek((), None, "")
     minutes = 15 if resource.query == "node.cpu" else 0
-    peaks = Peaks(highest, average_minutes=minutes) if highest else None
-    drawing = draw_chart(tr(resource.title), points, "ratio", world.find_week(HOUR_S), top=1, peaks=peaks)
-    is_partial = not highest and resource.query != "node.disk"
-    return UsageCell(drawing, qualify(format_percent(peak, 0), is_partial=is_partial))
+    peaks = Peaks(between, average_minutes=minutes) if between else None
+    peak, may_be_higher = find_peak(max(points, key=lambda point: point.value), peaks)
+    highest = qualify(format_amount(peak.value, "ratio"), is_partial=may_be_higher)
+    return NodeWeek(points, peaks, highest, format_day(peak.at, window.end), describe_early_end(points, window))
 
 
 def _title(world: World, resource: Resource) -> str:

@@ -21,7 +21,7 @@ from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.days import Months, draw_months, summarise_days
 from kubefolio.rendering.pages.reliability.findings import list_findings
 from kubefolio.rendering.pages.reliability.incidents import IncidentRow, list_incident_rows
-from kubefolio.rendering.pages.reliability.machines import MachineTable, build_machine_table
+from kubefolio.rendering.pages.reliability.machines import NodeHistory, build_node_history
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 
 NEEDS = fields_of("kubernetes", "prometheus")
@@ -55,7 +55,7 @@ class ReliabilityView:
     more: int
     """Number of earlier incidents."""
     findings: tuple[Note, ...]
-    machines: MachineTable
+    machines: NodeHistory | None
     charts: tuple[OwnChart, ...]
     methods: list[Method]
     measures: str
@@ -98,7 +98,7 @@ def _build_view(world: World) -> ReliabilityView:
         incidents=incidents[:MAX_INCIDENTS],
         more=len(incidents[MAX_INCIDENTS:]),
         findings=list_findings(world) if world.site.shows_audit else (),
-        machines=MachineTable([], {}, "") if has_metrics else build_machine_table(world),
+        machines=None if has_metrics else build_node_history(world),
         charts=() if has_metrics else tuple(list_charts(world)),
         methods=[_describe_method(world, objective) for objective in windows],
         measures=relative(RELIABILITY, MEASURES),
