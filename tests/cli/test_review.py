@@ -191,7 +191,9 @@ def test_the_audit_is_offered_until_the_owner_decides(backed_up: Path, audit: st
     if audit is None:
         (backed_up / "public.yml").write_text("software: publish\n")
     for command in (["doctor"], ["review", "--yes"]):
-        assert re.search(rf"Your audit is {state}:(.*\n)+.*headed \"1 protection works", run(*command).output)
+        assert re.search(
+            rf"Your audit is {state}:(.*\n)+.*headed \"1 of \d+ protections? verified", run(*command).output
+        )
     assert read_decisions(backed_up).audit == audit
     assert "the audit is public" in type_in("no\n")
     assert "audit" not in run("doctor").output + type_in()

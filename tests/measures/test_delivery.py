@@ -82,7 +82,7 @@ def test_commits_deployments_and_outages_give_the_four_metrics(tmp_path: Path) -
 def test_undecidable_metrics_are_never_zero() -> None:
     quiet = metrics(deployed(at(1, "12:00"), at(20, "12:00")))
     assert quiet["failure_rate"] == "0% counting failed rollouts and outages right after one"
-    assert quiet["recovery_time"] == "no deployment was followed by an outage"
+    assert quiet["recovery_time"] == "no deployment by Argo CD or Flux was followed by an outage"
     assert quiet["lead_time"] == "no commit in Git belongs to a deployment of these 30 days"
     blind = metrics(msgspec.structs.replace(deployed(at(8, "03:05")), queries=FactSet().queries))
     assert blind["failure_rate"] == blind["recovery_time"] == "Prometheus isn't connected"

@@ -41,7 +41,7 @@ def test_a_degraded_volume_shows_in_the_private_list_and_fails_its_check():
     assert record_of(degraded_shop()).remarks == ("A volume lacks replicas", "No off-cluster backup")
     checks = read_page(degraded_shop(), "checks")
     assert "Fails for 1" in checks
-    assert "1 protection fails" in checks
+    assert "1 fails" in checks
     published = show(public(read_objects(degraded_shop())), Site())
     assert not any("lacks replicas" in page for page in published.values())
 

@@ -360,11 +360,12 @@ def test_no_rebuild_is_advised_for_one_replica_or_more_than_fit(replicas: int, t
     assert title in str(proof.step)
 
 
-def test_an_unread_protection_counts_as_not_verified() -> None:
+def test_the_summary_counts_the_rows_by_their_labels() -> None:
     view = build_pages(World(without(EXAMPLE, "volume_claims", cause="forbidden"), SITE))[0].view
     states = [row.state.text for row in view.rows]
     assert (states.count("Not read"), states.count("Not verified"), states.count("Partly verified")) == (1, 0, 1)
-    assert view.heading.endswith("2 unverified")
+    assert view.heading == f"{states.count('Verified')} of {len(states)} protections verified"
+    assert view.others == f"1 is partly verified, {states.count('Works partly')} work partly, 1 wasn't read."
 
 
 def test_a_gap_does_not_take_the_tls_protection_off_the_page() -> None:
@@ -373,3 +374,11 @@ def test_a_gap_does_not_take_the_tls_protection_off_the_page() -> None:
     private = Site(edition="private")
     assert "Fails for 1" in checks(private, without(facts, "stateful_sets", cause="forbidden"))
     assert "use TLSNot read" in checks(private, without(facts, "services", cause="forbidden"))
+
+
+def test_the_page_says_why_it_has_fewer_applications_than_the_map() -> None:
+    text = " ".join(checks(Site("private")).split())
+    assert "The checks cover 33 of the 35 applications. No workload was found for the other 2." in text
+    assert "No workload was found for 2 other applications" in text
+    assert "12 of 15 exposed applications; 3 with host ports, not checked; 1 gateway isn't counted" in text
+    assert "Doesn't apply to 19 more, 1 of them with only host ports" in text

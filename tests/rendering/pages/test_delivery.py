@@ -14,6 +14,7 @@ from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.pipeline.read import read_example
+from kubefolio.pipeline.recording.history import read_example_history
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
@@ -167,3 +168,11 @@ def test_what_was_applied_by_hand_is_named_even_if_it_is_much() -> None:
     by_hand = [deployment(f"lab/trial-{number}") for number in range(35)]
     text = show(read_objects([argo_application(), deployment("shop/shop"), *by_hand]))
     assert text.count("namespace lab") == len(by_hand)
+
+
+def test_an_upgrade_with_an_outage_is_told_apart_from_the_deployments() -> None:
+    facts = read_example()
+    text = show(facts, Site("private", past=read_example_history()))
+    assert "1 with an outage" in text
+    assert "These metrics only count what Argo CD or Flux deployed" in text
+    assert "These metrics only count" not in show(facts, Site("private"))

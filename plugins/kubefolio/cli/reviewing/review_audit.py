@@ -34,7 +34,7 @@ def offer_private_audit(site: OwnSite) -> list[Finding]:
     lines = [f"Your audit is {state}: the totals of failed checks and of missing backups and policies, and advice."]
     if site.places.has("checks/"):
         view = build_pages(world)[0].view
-        lines.append(f'The Checks page is headed "{view.heading}".')
+        lines.append(f'The Checks page is headed "{view.heading}". {view.others}'.rstrip())
         if view.steps:
             lines.append(f"Its to-do list: {'; '.join(str(step.title) for step in view.steps)}.")
     step = f"kubefolio review  # to decide, or write 'audit: hide' or 'audit: publish' in {FILE}"

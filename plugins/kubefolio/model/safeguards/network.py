@@ -34,6 +34,8 @@ class TlsCoverage:
     coverage: Coverage
     doubts: Mapping[str, int]
     """How many applications have no TLS verdict, by the reason: `exposure`, `host-ports`, `tls` or `exempt`."""
+    gateways: int = 0
+    """How many more are only exposed as the gateway of others, and aren't counted."""
 
 
 @frozen
@@ -57,7 +59,18 @@ def judge_ways_in(facts: FactSet, outcomes: Mapping[Application, str]) -> TlsCov
     passed = answers.pop("pass", 0)
     del answers["fail"]
     routers = [name for field, name in _ROUTERS.items() if seen(getattr(facts, field))]
-    return TlsCoverage(judge_coverage(passed, total, unknown=answers.total(), tools=routers, is_set_up=False), answers)
+    coverage = judge_coverage(passed, total, unknown=answers.total(), tools=routers, is_set_up=False)
+    gateways = sum(
+        application.zone != "inside" and not _judge_tls(application, outcome)
+        for application, outcome in outcomes.items()
+    )
+    return TlsCoverage(coverage, answers, gateways)
+
+
+def has_host_ports(application: Application) -> bool:
+    """Return whether an application is exposed at a port of its nodes."""
+    is_on_nodes = any(way.through == "nodes" and not way.is_entrance for way in application.ways)
+    return is_on_nodes and application.zone != "inside"
 
 
 def _judge_tls(application: Application, outcome: str) -> str:
@@ -68,7 +81,7 @@ def _judge_tls(application: Application, outcome: str) -> str:
         return outcome if outcome == "pass" else ""
     if outcome == "exempt":
         return outcome
-    if any(way.through == "nodes" and not way.is_entrance for way in application.ways):
+    if has_host_ports(application):
         return "host-ports"
     if outcome == "pass":
         return outcome

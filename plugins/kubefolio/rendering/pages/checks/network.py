@@ -41,6 +41,8 @@ def find_ways_in(world: World) -> Proof | None:
         share = sentence("{share} exposed applications", share=link_coverage(coverage))
     doubts = [sentence(text, count=tls.doubts[doubt]) for doubt, text in _DOUBTS.items() if doubt in tls.doubts]
     how = Markup("; ").join([share, *doubts])
+    if tls.gateways:
+        how += "; " + counted("{count} gateway isn't counted", "{count} gateways aren't counted", tls.gateways)
     reason = counted(
         "{count} application has a port of its own, or a route without TLS.",
         "{count} applications have a port of their own, or a route without TLS.",
@@ -88,7 +90,15 @@ def find_isolation(world: World) -> Proof | None:
         how = sentence("{share} applications, enforced. No blocked connection was read", share=share)
     else:
         how = sentence("{share} applications. Nothing was seen that enforces it", share=share)
-    proof = Proof.of(closed, add_doubt(how, closed), _suggest_isolation(world, still_open=closed.lacking))
+    how = add_doubt(how, closed)
+    if others := len(need(world.all_applications)) - closed.total:
+        how = counted(
+            "{evidence}. No workload was found for {count} other application",
+            "{evidence}. No workload was found for {count} other applications",
+            others,
+            evidence=how,
+        )
+    proof = Proof.of(closed, how, _suggest_isolation(world, still_open=closed.lacking))
     return replace(proof, by=proof.by or tr("Network policies"))
 
 

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from itertools import pairwise
+from typing import Literal
 
 from markupsafe import Markup
 
@@ -17,9 +18,11 @@ from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.factset import fields_of
 from kubefolio.measures.standard.rules import Rule
+from kubefolio.measures.standard.score import Score, Scorecard
 from kubefolio.model.applications import Application
 from kubefolio.model.makers import judge_maker
 from kubefolio.model.safeguards.coverage import Found
+from kubefolio.model.safeguards.network import has_host_ports
 from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.rendering.components.encode import counted, format_day
 from kubefolio.rendering.components.links import CHECKS
@@ -40,6 +43,7 @@ WORDS: dict[Found, tuple[str, Tone]] = {
     "absent": (mark("Not set up"), "bad"),
 }
 _Proofs = Mapping[Statement, Proof | Missing]
+_Kind = Found | Literal["partly-verified", "fails", "unread"]
 
 
 @frozen
@@ -52,6 +56,8 @@ class Check:
     trend: str = ""
     unknown: int = 0
     """Applications without a result, which aren't counted."""
+    left_out: Sequence[str] = ()
+    """How many more are exempt, or have nothing to check. With these, each check has the same total."""
 
     @property
     def percent(self) -> int:
@@ -91,6 +97,10 @@ class ChecksView:
     is_picked: bool = False
     """Whether the owner chose the rows."""
     is_demo: bool = False
+    others: str = ""
+    """How many rows have each state but "Verified". With the heading's number, they add up to all rows."""
+    scope: str = ""
+    """Why the checks have fewer applications than the other pages; empty if they have all."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -139,7 +149,7 @@ def _build_view(world: World) -> ChecksView:
     scorer = world.site.catalogue.scorer
     checks = _list_checks(world)
     return ChecksView(
-        heading=_summarise(world, shown.values()) if world.has_cluster else tr("No cluster is connected"),
+        heading=_summarise(shown.values()) if world.has_cluster else tr("No cluster is connected"),
         has_cluster=world.has_cluster,
         as_of=world.checked_at,
         rows=[_describe_protection(world, statement, proof) for statement, proof in shown.items()],
@@ -150,6 +160,8 @@ def _build_view(world: World) -> ChecksView:
         off=", ".join(tr_known(rule.title) for rule in scorer.rules if rule.id in scorer.standard.off),
         gaps=describe_gaps(world),
         is_demo=world.facts.example,
+        others=_describe_unverified(world, shown.values()),
+        scope=_describe_scope(world) if checks else "",
     )
 
 
@@ -177,29 +189,51 @@ def _count_failures(world: World, proof: Proof | Missing) -> int:
     return proof.coverage.lacking if proof.has_failed or proof.state == "unknown" else 0
 
 
-def _summarise(world: World, proofs: Collection[Proof | Missing]) -> str:
+def _classify(world: World, proof: Proof | Missing) -> _Kind:
+    """Return which label a protection's row has."""
+    if isinstance(proof, Missing):
+        return "unread"
+    if _count_failures(world, proof):
+        return "fails"
+    return "partly-verified" if proof.is_partly_verified else proof.state
+
+
+def _summarise(proofs: Collection[Proof | Missing]) -> str:
     states = Counter(proof.state for proof in proofs if isinstance(proof, Proof))
     if proofs and not states:
         return tr("Protections weren't read")
-    phrases = []
-    if works := states["works"]:
-        phrases.append(trn("{count} protection works", "{count} protections work", works))
-    if partly := states["partly"] - sum(proof.is_partly_verified for proof in proofs if isinstance(proof, Proof)):
-        if phrases:
-            phrases.append(trn("{count} works partly", "{count} work partly", partly))
-        else:
-            phrases.append(trn("{count} protection works partly", "{count} protections work partly", partly))
-    if failing := sum(_count_failures(world, proof) > 0 for proof in proofs):
-        if phrases:
-            phrases.append(trn("{count} fails", "{count} fail", failing))
-        else:
-            phrases.append(trn("{count} protection fails", "{count} protections fail", failing))
-    if unproven := len(proofs) - works - partly - failing - states["absent"]:
-        if phrases:
-            phrases.append(trn("{count} unverified", "{count} unverified", unproven))
-        else:
-            phrases.append(trn("{count} protection isn't verified", "{count} protections aren't verified", unproven))
-    return ", ".join(phrases) or tr("No protection was found")
+    if states["absent"] == len(proofs):
+        return tr("No protection was found")
+    return trn(
+        "{verified} of {count} protection verified",
+        "{verified} of {count} protections verified",
+        len(proofs),
+        verified=states["works"],
+    )
+
+
+def _describe_unverified(world: World, proofs: Collection[Proof | Missing]) -> str:
+    counts = ", ".join(_count_unverified(world, proofs))
+    return f"{counts[0].upper()}{counts[1:]}." if counts else ""
+
+
+def _count_unverified(world: World, proofs: Collection[Proof | Missing]) -> Iterator[str]:
+    """Yield how many rows have each label but "Verified", in the words of that label."""
+    kinds = Counter(_classify(world, proof) for proof in proofs)
+    if count := kinds["partly-verified"]:
+        yield trn("{count} is partly verified", "{count} are partly verified", count)
+    if count := kinds["partly"]:
+        yield trn("{count} works partly", "{count} work partly", count)
+    if count := kinds["fails"]:
+        yield trn("{count} fails", "{count} fail", count)
+    if count := kinds["written"]:
+        yield trn("{count} isn't verified", "{count} aren't verified", count)
+    if count := kinds["unknown"]:
+        yield tr("can't tell for {count}", count=count)
+    if count := kinds["absent"]:
+        yield trn("{count} isn't set up", "{count} aren't set up", count)
+    if count := kinds["unread"]:
+        yield trn("{count} wasn't read", "{count} weren't read", count)
 
 
 def _describe_protection(world: World, statement: Statement, proof: Proof | Missing) -> ProtectionRow:
@@ -207,11 +241,13 @@ def _describe_protection(world: World, statement: Statement, proof: Proof | Miss
         return ProtectionRow(statement, "", State(tr("Not read"), "quiet"), tr_known(proof.missing), "")
     since = _find_beginning(world, statement, proof.state)
     word, tone = WORDS[proof.state]
-    state = State(tr(word), tone)
-    if proof.is_partly_verified:
+    kind = _classify(world, proof)
+    if kind == "fails":
+        state = State(tr("Fails for {count}", count=_count_failures(world, proof)), "bad")
+    elif kind == "partly-verified":
         state = State(tr("Partly verified"), tone)
-    if failures := _count_failures(world, proof):
-        state = State(tr("Fails for {count}", count=failures), "bad")
+    else:
+        state = State(tr(word), tone)
     return ProtectionRow(statement, proof.by, state, proof.how, since)
 
 
@@ -230,6 +266,7 @@ def _list_checks(world: World) -> tuple[Check, ...]:
     if isinstance(world.scorecard, Missing):
         return ()
     checks = []
+    covered = _list_covered(world.scorecard)
     for rule in world.scorecard.rules:
         outcomes = world.scorecard.outcomes(rule.id)
         passed = len(outcomes.get("pass", ()))
@@ -237,8 +274,45 @@ def _list_checks(world: World) -> tuple[Check, ...]:
         if passed or failed:
             trend = world.trends.find(world.measured[f"scorecard.{rule.id.replace('-', '_')}"])
             unknown = len(outcomes.get("unknown", ()))
-            checks.append(Check(rule, passed, passed + failed, trend[0] if trend else "", unknown))
+            left_out = tuple(_count_left_out(rule, covered))
+            checks.append(Check(rule, passed, passed + failed, trend[0] if trend else "", unknown, left_out))
     return tuple(sorted(checks, key=lambda check: -check.passed / check.counted))
+
+
+def _list_covered(scorecard: Scorecard) -> list[Score]:
+    """Return the scores without those of applications that have no workload, and nothing else to check."""
+    return [
+        score
+        for score in scorecard.scores
+        if score.application.workloads or score.application.pods or score.count("none") < len(score.findings)
+    ]
+
+
+def _describe_scope(world: World) -> str:
+    total = len(need(world.all_applications))
+    covered = len(_list_covered(need(world.scorecard)))
+    if covered == total:
+        return ""
+    return trn(
+        "The checks cover {covered} of the {total} applications. No workload was found for the other one.",
+        "The checks cover {covered} of the {total} applications. No workload was found for the other {count}.",
+        total - covered,
+        covered=covered,
+        total=total,
+    )
+
+
+def _count_left_out(rule: Rule, covered: Sequence[Score]) -> Iterator[str]:
+    if exempt := sum(score.findings[rule.id].outcome == "exempt" for score in covered):
+        yield trn("{count} more is exempt", "{count} more are exempt", exempt)
+    skipped = [score.application for score in covered if score.findings[rule.id].outcome == "none"]
+    # The protection on TLS counts those with host ports as exposed.
+    if rule.id == "route" and (with_ports := sum(map(has_host_ports, skipped))):
+        yield tr(
+            "Doesn't apply to {count} more, {some} of them with only host ports", count=len(skipped), some=with_ports
+        )
+    elif skipped:
+        yield tr("Doesn't apply to {count} more", count=len(skipped))
 
 
 def _list_protection_steps(proofs: _Proofs) -> Iterator[Note]:

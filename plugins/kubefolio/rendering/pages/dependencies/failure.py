@@ -6,7 +6,7 @@ from math import ceil
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known, trn
-from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.scheduling import Fate, Reason, Shortage
 from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application
@@ -112,6 +112,8 @@ def describe_failures(world: World) -> Failures | None:
     if isinstance(forecast, Missing):
         return Failures(tr("Can't tell: {reason}.", reason=tr_known(forecast.missing)))
     method = tr("Worked out from where pods and volumes are; no node was switched off.")
+    if scope := _describe_scope(len(forecast.running), len(need(world.all_applications))):
+        method += f" {scope}"
     if not world.site.shows_gaps:
         return Failures(f"{_count_survivors(forecast)} {method}")
     writer = _Writer(world, forecast)
@@ -123,6 +125,19 @@ def describe_failures(world: World) -> Failures | None:
         headline=_write_headline(nodes[0], len(forecast.running)),
         nodes=writer.list_losses(nodes),
         zones=writer.list_losses(zones) if zones else None,
+    )
+
+
+def _describe_scope(running: int, total: int) -> str:
+    """Return why the outcomes of a failure add up to fewer applications than the other pages have."""
+    if running == total:
+        return ""
+    return trn(
+        "It covers {running} of the {total} applications: the other one has no ready pod, or only runs jobs.",
+        "It covers {running} of the {total} applications: the other {count} have no ready pod, or only run jobs.",
+        total - running,
+        running=running,
+        total=total,
     )
 
 
