@@ -39,11 +39,11 @@ UNSCHEDULABLE = (
 class LopsidedCluster:
     """The objects of a cluster at a Unix time; the same for the same seed."""
 
-    def __init__(self, seed, now):
-        """Build the objects."""
+    def __init__(self, seed, now, shape=None):
+        """Build the objects. The seed chooses one of `SHAPES`, unless a shape is given."""
         self._random = Random(seed)  # noqa: S311  # no secret
         self._now = now
-        applications, nodes = SHAPES[seed % len(SHAPES)]
+        applications, nodes = shape or SHAPES[seed % len(SHAPES)]
         self._has_argo = self._random.random() < 0.6
         self._has_long_nodes = self._random.random() < 0.5
         self._usual_sizes = _SIZES if seed % 3 == 2 else _SIZES[:4]

@@ -19,8 +19,8 @@ _ZONES = ("internet", "network", "unknown")
 
 def build_sites(folder, ways_in, applications):
     """Return the folder of each look's site, built from Git alone. Each zone has up to `ways_in` gateways."""
-    gateways = {zone: [f"{_GATEWAYS[number % 3]}-{zone}{number}" for number in range(ways_in)] for zone in _ZONES}
-    _write_repository(folder / "repository", gateways, applications)
+    gateways = name_gateways(ways_in)
+    write_repository(folder / "repository", gateways, applications)
     (folder / "docs").mkdir()
     (folder / "docs/index.md").write_text("# Lab\n")
     options = {
@@ -37,7 +37,13 @@ def build_sites(folder, ways_in, applications):
     return {name: folder / name for name in LOOKS}
 
 
-def _write_repository(folder, gateways, applications):
+def name_gateways(ways_in):
+    """Return the names of each zone's gateways."""
+    return {zone: [f"{_GATEWAYS[number % 3]}-{zone}{number}" for number in range(ways_in)] for zone in _ZONES}
+
+
+def write_repository(folder, gateways, applications):
+    """Save the manifests of the gateways, and of a number of applications."""
     random = Random(applications)  # noqa: S311  # no secret
     listener = {"name": "http", "protocol": "HTTP", "port": 80, "allowedRoutes": {"namespaces": {"from": "All"}}}
     spec = {"gatewayClassName": "envoy", "listeners": [listener]}

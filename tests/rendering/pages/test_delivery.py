@@ -13,6 +13,7 @@ from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
+from kubefolio.measures import measure_all
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.history import read_example_history
 from kubefolio.privacy.decisions import Choice
@@ -172,7 +173,9 @@ def test_what_was_applied_by_hand_is_named_even_if_it_is_much() -> None:
 
 def test_an_upgrade_with_an_outage_is_told_apart_from_the_deployments() -> None:
     facts = read_example()
-    text = show(facts, Site("private", past=read_example_history()))
+    past = read_example_history()
+    world = World(facts, Site("private", past=past), taken=measure_all(facts, past=past))
+    text = seen(render_page(build_pages(world)[0], world).content).text
     assert "1 with an outage" in text
     assert "These metrics only count what Argo CD or Flux deployed" in text
     assert "These metrics only count" not in show(facts, Site("private"))
