@@ -181,7 +181,9 @@ def _read_nodes(metrics: Tag, names: dict[str, str]) -> _Numbers:
     for heading, cells in _list_rows(metrics, "#nodes .kf-use"):
         strangers += heading not in names
         for resource, text in zip(("cpu", "memory", "disk"), cells.values(), strict=True):
-            yield f"peak/{names.get(heading)}/{resource}", _read_amount(text)
+            # A disk is only read once an hour, so it always has "≥". These disks don't change, and have to match.
+            amount = text.removeprefix("≥ ") if resource == "disk" else text
+            yield f"peak/{names.get(heading)}/{resource}", _read_amount(amount)
     yield "node/rows-of-no-node", _read_amount(str(strangers))
 
 
