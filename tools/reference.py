@@ -275,7 +275,7 @@ def on_config(config: MkDocsConfig) -> MkDocsConfig:
 
 def on_page_markdown(markdown: str, **_: object) -> str:
     """Name the project's repository and version."""
-    return markdown.replace(PLACEHOLDER, urlsplit(ADDRESS).path.strip("/")).replace("v1.8.0", f"v{ABOUT['Version']}")
+    return markdown.replace(PLACEHOLDER, urlsplit(ADDRESS).path.strip("/")).replace("v1.9.0", f"v{ABOUT['Version']}")
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
