@@ -203,11 +203,17 @@ class Portfolio:
         with use_language(self.world.site.language):
             diagram = attempt(lambda: draw_diagram(world, view, applications))
             if isinstance(diagram, Missing):
-                return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing), architecture="")
+                return self._render("diagram", is_section=is_section, unread=tr_known(diagram.missing))
             figure = write_html(diagram, world, page)
-            leads_on = is_section and diagram.is_stack and world.site.places.has(ARCHITECTURE)
-            link = relative(page, f"{world.root}{ARCHITECTURE}") if leads_on else ""
-            return self._render("diagram", is_section=is_section, unread="", figure=figure, architecture=link)
+            return self._render("diagram", is_section=is_section, unread="", figure=figure)
+
+    def _platform(self, page: str) -> Markup:
+        """Return the stack as a section of a home page, which leads to Architecture."""
+        diagram = attempt(lambda: draw_diagram(self.world, "stack"))
+        if isinstance(diagram, Missing):
+            return self.diagram("stack", page=page)
+        link = relative(page, f"{self.world.root}{ARCHITECTURE}")
+        return self._render("platform", figure=write_html(diagram, self.world, page), link=link)
 
     def _render_entries(self, heading: str, entries: tuple[Entry, ...]) -> Markup:
         """Return skills or outcomes; on a page made of blocks, as a section with this heading."""
@@ -223,6 +229,7 @@ class Portfolio:
             "targets": self.targets,
             "projects": self.cards,
             "map": lambda page: draw_map(self.world, page),
+            "platform": self._platform,
             "runs": self.runs,
             "incident": self.incident,
             "incidents": self.all_incidents,
