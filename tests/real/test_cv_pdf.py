@@ -6,11 +6,16 @@ import re
 import pypdf
 import pytest
 from bs4 import BeautifulSoup
+from markdown import markdown
 from pdfminer.high_level import extract_text
 
+from kubefolio.pipeline.read import read_example
+from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.portfolio.cv import build_sheet
 from tests.engines.sites import SmallSite
 from tests.installing import ROOT
 from tests.real.servers.preview import serve
+from tests.scenarios import SITE
 
 READERS = {
     "pypdf": lambda pdf: "\n".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(pdf)).pages),
@@ -43,8 +48,8 @@ Spanish
 FOOT = "Text with a dotted underline was checked on 22 November 2026, and links to its evidence."
 
 
-def write_site(folder, cv):
-    site = SmallSite(folder)
+def write_site(folder, cv, engine="mkdocs"):
+    site = SmallSite(folder, engine)
     profile = {"name": "Ana Ibáñez", "role": "Engineer", "email": "ana@example.org", "cv": "cv.md"}
     site.configure(snapshot=None, portfolio=profile)
     site.write("docs/cv.md", cv)
@@ -110,6 +115,21 @@ def test_every_word_and_number_comes_in_its_order(cv, expected, tmp_path, serve_
     assert texts == dict.fromkeys(READERS, f"Ana Ibáñez Engineer ana@example.org small.example.org {expected} {FOOT}")
 
 
+@pytest.mark.parametrize("title", ["Engineer", "Staff site reliability engineer and technical lead, " * 2])
+def test_the_longest_cv_without_a_warning_prints_on_one_sheet(title, tmp_path, serve_site, browser):
+    job = f"### {title} | 2020\n\n- Ran [3](measure:nodes.total) nodes.\n\n"
+    site = write_site(tmp_path, "")
+    for lines in range(40, 0, -1):
+        cv = f"I run platforms.\n\n## Work\n\n{job * 4}## Skills\n\n" + "- A skill\n" * lines
+        html = markdown(cv).replace('href="measure:nodes.total"', 'class="kf-fact" href="#claim-nodes-total"')
+        if not build_sheet(World(read_example(), SITE), "Ana", html).overflow:
+            break
+    site.write("docs/cv.md", cv)
+    site.succeed("build")
+    pdf = print_cv(browser, serve_site(tmp_path / "site").url)
+    assert len(pypdf.PdfReader(io.BytesIO(pdf)).pages) == 1
+
+
 def test_a_cv_that_is_too_long_loses_no_line(tmp_path, serve_site, browser):
     lines = [f"Task {number} was done." for number in range(70)]
     site = write_site(tmp_path, "## Work\n\n### Engineer | 2020\n\n" + "".join(f"- {line}\n" for line in lines))
@@ -121,19 +141,29 @@ def test_a_cv_that_is_too_long_loses_no_line(tmp_path, serve_site, browser):
 
 
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
-def test_a_pdf_from_the_preview_leads_to_the_published_site(engine, tmp_path, browser):
-    write_site(tmp_path, f"{EXAMPLE}\nTODO: Ask for a raise.\n")
-    with serve(tmp_path, "kubefolio", "serve", engine=engine) as preview:
+@pytest.mark.parametrize("flags", [(), ("--public",)], ids=["private", "public"])
+def test_a_pdf_from_a_preview_leads_to_the_published_site_and_to_nothing_private(engine, flags, tmp_path, browser):
+    more = "- Wrote [a runbook](safe.md) and [a site](index.md).\n\n## Hobbies\n\nTODO: Ask for a raise.\n"
+    site = write_site(tmp_path, EXAMPLE + more, engine)
+    site.write("docs/safe.md", "---\nprivate: true\n---\n\n# The safe\n")
+    with serve(tmp_path, "kubefolio", "serve", *flags, engine=engine) as preview:
         pdf = print_cv(browser, preview.url)
-    assert list_links(pdf) == {
-        "mailto:ana@example.org",
-        "https://small.example.org/",
-        "https://small.example.org/evidence/",
-        "https://small.example.org/evidence/#claim-applications-total",
-    }
+    expected = {"mailto:ana@example.org", "https://small.example.org/", "https://small.example.org/evidence/"}
+    if flags:
+        expected.add("https://small.example.org/evidence/#claim-applications-total")
+    assert list_links(pdf) == expected
     for text in read_with_each(pdf).values():
         assert "small.example.org" in text
-        assert "raise" not in text
+        assert text.endswith(f"Wrote a runbook and a site. {FOOT}")
+
+
+def test_a_build_takes_the_address_that_a_hook_sets(tmp_path):
+    site = write_site(tmp_path, EXAMPLE)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("hooks: []", "hooks: [url.py]"))
+    site.write("url.py", "def on_config(config):\n    config.site_url = 'https://real.example.org/me/'\n")
+    site.succeed("build")
+    sheet = BeautifulSoup(site.read("site/cv/index.html"), "html.parser").select_one(".kf-sheet")
+    assert sheet["data-published-at"] == "https://real.example.org/me/cv/"
 
 
 def test_a_cv_never_names_the_owners_computer(tmp_path):

@@ -38,12 +38,12 @@ def count_sheets(page):
     return len(re.findall(rb"/Type\s*/Page\b", page.pdf(prefer_css_page_size=True)))
 
 
-@pytest.mark.parametrize("address", ["cv/", "projects/stack/"])
-def test_it_prints_on_one_sheet_with_its_notice(old_site, serve_site, browser, address):
+@pytest.mark.parametrize(("address", "words"), [("cv/", "was checked on"), ("projects/stack/", "This data is")])
+def test_it_prints_on_one_sheet_with_the_date_or_age_of_its_data(old_site, serve_site, browser, address, words):
     with browser.page() as page:
         page.goto(f"{serve_site(old_site).url}/{address}")
         page.emulate_media(media="print")
-        assert page.get_by_text("This data is").is_visible()
+        assert re.findall("was checked on|This data is", page.inner_text("main")) == [words]
         assert count_sheets(page) == 1
 
 

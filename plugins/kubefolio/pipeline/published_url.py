@@ -9,11 +9,13 @@ def is_loopback(url: str) -> bool:
     return host in ("localhost", "::1") or host.startswith("127.")
 
 
-def find_published_url(address: str, configured: str) -> str:
-    """Return an engine's URL of a site with the host of the configured `site_url`; empty if visitors can't open it.
+def find_published_url(address: str, configured: str, *, is_serving: bool) -> str:
+    """Return where visitors find the site that an engine builds for this URL; empty if they can't open it.
 
-    A preview replaces the host, but keeps the path, to which a translation adds its folder.
+    A preview replaces the host of the configured `site_url`. It keeps the path, to which a translation adds its folder.
     """
+    if not is_serving:
+        return "" if is_loopback(address) else address
     if not configured or is_loopback(configured):
         return ""
     return urlsplit(configured)._replace(path=urlsplit(address).path or "/").geturl()

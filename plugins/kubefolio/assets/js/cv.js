@@ -1,12 +1,18 @@
-/* A PDF of the CV links to the published site, also if it's printed from a preview or from a folder. */
+/* A PDF of the CV links to the published site, also if it's printed from a preview or from a folder.
+   On the private site, an address may name something private. There, a PDF only links to the page of evidence. */
 (() => {
   const written = new Map();
   addEventListener("beforeprint", () => {
-    for (const link of document.querySelectorAll("[data-published-at] a[href]")) {
+    for (const link of document.querySelectorAll(".kf-sheet a[href]")) {
+      const sheet = link.closest(".kf-sheet");
       const address = link.getAttribute("href");
-      if (address.startsWith("#") || written.has(link)) continue;
+      const isElsewhere = /^([a-z][a-z0-9+.-]*:|\/\/|#)/i.test(address);
+      if (isElsewhere || written.has(link)) continue;
       written.set(link, address);
-      link.href = new URL(address, link.closest("[data-published-at]").dataset.publishedAt);
+      link.href = new URL(address, sheet.dataset.publishedAt ?? location.href);
+      if (!sheet.classList.contains("is-private")) continue;
+      if (link.matches(".kf-fact, .kf-cv__proof a")) link.href = link.href.split("#")[0];
+      else link.removeAttribute("href");
     }
   });
   addEventListener("afterprint", () => {

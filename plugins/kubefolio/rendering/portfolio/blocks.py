@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import difflib
+import math
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
@@ -47,6 +48,7 @@ from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, Projec
 from kubefolio.rendering.portfolio.skills import Entry, list_outcomes, list_skills
 from kubefolio.rendering.portfolio.track_record import build_chart
 from kubefolio.rendering.portfolio.written import join_texts, read_heading, split_texts
+from kubefolio.rendering.prompts import remove_prompts
 from kubefolio.rendering.readme.regions import check_view
 
 MAX_NOTES = 3
@@ -60,7 +62,7 @@ def _templates() -> Environment:
     """Return the templates of this folder, with their formatting functions."""
     templates = page_environment("rendering/portfolio")
     templates.globals.update(say_day=say_day, spell=spell, amount=format_value, short=shorten, capital=capitalise)
-    templates.globals.update(size=format_size)
+    templates.globals.update(size=format_size, remove_prompts=remove_prompts)
     return templates
 
 
@@ -315,13 +317,14 @@ class Portfolio:
     def _cv(self, html: str, page: str, warn: Callable[[str], None]) -> Markup:
         sheet = build_sheet(self.world, self.name, html)
         if sheet.overflow:
-            warn(f"the CV is {sheet.overflow:.0%} longer than a sheet of A4. Shorten it")
+            warn(f"the CV is {math.ceil(sheet.overflow * 100)}% longer than a sheet of A4. Shorten it")
         photo = self.link(self.profile.photo.file if self.profile.photo else "", page)
         evidence = self.world.site.places.find(EVIDENCE)
         site = self.published_url  # the owner may print the CV from a preview, and send it
         own = f"{site}{self.link(self.profile.cv, '')}" if site else ""
         code = draw_code(f"{site}{evidence}") if site and evidence else ""
-        parts = {"profile": self.profile, "name": self.name, "sheet": sheet, "photo": photo}
+        parts: dict[str, object] = {"profile": self.profile, "name": self.name, "sheet": sheet, "photo": photo}
+        parts["is_private"] = self.world.site.is_private
         return self._render("cv", **parts, site=site, code=code, evidence=relative(page, EVIDENCE), own=own)
 
     def _render(self, template: str, **context: object) -> Markup:

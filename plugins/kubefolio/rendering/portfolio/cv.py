@@ -32,7 +32,8 @@ COLUMN_MM = 174.0
 PT_MM = 25.4 / 72
 _HEAD_MM = 27.0
 _HEADING_MM = 9.6
-_FOOT_MM = 19.0
+_JOB_GAP_MM = 3.0
+_FOOT_MM = 17.0
 """With the QR code."""
 
 
@@ -44,9 +45,9 @@ class Sheet:
     notes: list[str]
     """What was checked, with each value."""
     initial: str
-    """Initial of the owner's name. Our own sheet doesn't show it."""
+    """Initial of the owner's name. A released field, which the sheet doesn't show."""
     has_words: bool
-    """Whether the owner marked something as their word. On our own sheet, that's ordinary text."""
+    """Whether the owner marked something as their word. A released field: the sheet has no mark for it."""
     overflow: float
     """The part that doesn't fit, as a share of the page."""
     checked_at: datetime | None = None
@@ -112,19 +113,25 @@ def _lay_out_jobs(body: Markup) -> Markup:
 
 def _measure(text: Text, *, has_foot: bool) -> float:
     """Return the height of the CV in millimetres, with the sizes in the stylesheet."""
-    height = _HEAD_MM + 6 + _count(text.intro, 12, WIDE_MM) * 12 * 1.45 * PT_MM
+    height = _HEAD_MM + 6 + _count(_list_lines(text.intro), 12, WIDE_MM) * 12 * 1.45 * PT_MM
     for section in text.sections:
-        jobs = len(_JOB.findall(section.body))
-        lines = _count(section.body, 10.3, COLUMN_MM)
-        height += _HEADING_MM + jobs * 11 * 1.4 * PT_MM + max(0, jobs - 1) * 4 + lines * 10.3 * 1.5 * PT_MM
+        jobs = _JOB.findall(section.body)
+        height += _HEADING_MM + max(0, len(jobs) - 1) * _JOB_GAP_MM
+        height += _count(jobs, 11, WIDE_MM) * 11 * 1.4 * PT_MM
+        height += _count(_list_lines(section.body), 10.3, COLUMN_MM) * 10.3 * 1.45 * PT_MM
     return height + (_FOOT_MM if has_foot else 0)
 
 
-def _count(html: Markup, size_pt: float, width_mm: float) -> int:
-    """Return the number of lines of paragraphs and list items at this font size."""
+def _list_lines(html: Markup) -> list[str]:
+    """Return the HTML of each paragraph and list item that's printed."""
+    return [line[2] for line in _LINES.finditer(remove_prompts(html)) if line[2]]
+
+
+def _count(paragraphs: list[str], size_pt: float, width_mm: float) -> int:
+    """Return the number of lines that these pieces of HTML take at this font size."""
     from kubefolio.rendering.portfolio.picture import find_font, wrap  # noqa: PLC0415  # Pillow is slow to import
 
     font = find_font("geist-latin", 100, 400)
     width = round(width_mm / (size_pt * PT_MM) * 100)
-    texts = (from_page(match[2]).striptags() for match in _LINES.finditer(remove_prompts(html)))
+    texts = (from_page(paragraph).striptags() for paragraph in paragraphs)
     return sum(len(wrap(text, font, width)) for text in texts)
