@@ -14,6 +14,7 @@ from kubefolio.measures import Measurement
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.verdict import anchor
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.rendering.portfolio.written import Section, Text, from_page, read_text
 from kubefolio.rendering.prompts import remove_prompts
 
@@ -30,7 +31,11 @@ WIDE_MM = 178.0
 COLUMN_MM = 174.0
 """Width of the text beside a bullet."""
 PT_MM = 25.4 / 72
-_HEAD_MM = 27.0
+_PHOTO_MM = 27.0
+_NAME_MM = 11.0
+_ROLE_MM = 7.5
+_CONTACT_MM = 10.5
+"""For two lines."""
 _HEADING_MM = 9.6
 _JOB_GAP_MM = 3.0
 _FOOT_MM = 17.0
@@ -54,7 +59,7 @@ class Sheet:
     """The time of the oldest value that was checked."""
 
 
-def build_sheet(world: World, name: str, html: str) -> Sheet:
+def build_sheet(world: World, name: str, html: str, profile: Profile | None = None) -> Sheet:
     """Return the CV from its page's HTML. What was checked is a link, and all else is ordinary text.
 
     A mark beside a number would become a part of it in a PDF's text, so there's none.
@@ -71,7 +76,8 @@ def build_sheet(world: World, name: str, html: str) -> Sheet:
     checked = [known[link["anchor"]] for link in _FACT.finditer(linked)]
     notes = list(dict.fromkeys(f"{title}: {taken.text}" for taken, title in checked))
     checked_at = min((taken.observed_at for taken, _ in checked if taken.observed_at), default=None)
-    overflow = max(0.0, _measure(text, has_foot=bool(notes)) / PAGE_MM - 1)
+    height = _measure_head(profile) + _measure(text) + (_FOOT_MM if notes else 0)
+    overflow = max(0.0, height / PAGE_MM - 1)
     return Sheet(text, notes, name[:1].upper(), bool(words), overflow, checked_at)
 
 
@@ -111,15 +117,23 @@ def _lay_out_jobs(body: Markup) -> Markup:
     return from_page("".join((intro, *jobs)))
 
 
-def _measure(text: Text, *, has_foot: bool) -> float:
-    """Return the height of the CV in millimetres, with the sizes in the stylesheet."""
-    height = _HEAD_MM + 6 + _count(_list_lines(text.intro), 12, WIDE_MM) * 12 * 1.45 * PT_MM
+def _measure_head(profile: Profile | None) -> float:
+    """Return the height of the name with what stands around it, in millimetres."""
+    if profile is None or profile.photo:
+        return _PHOTO_MM
+    return min(_PHOTO_MM, _NAME_MM + (_ROLE_MM if profile.role else 0) + _CONTACT_MM)
+
+
+def _measure(text: Text) -> float:
+    """Return the height of the CV's text in millimetres, with the sizes in the stylesheet."""
+    intro_lines = _count(_list_lines(text.intro), 12, WIDE_MM)
+    height = 6 + intro_lines * 12 * 1.45 * PT_MM if intro_lines else 0.0
     for section in text.sections:
         jobs = _JOB.findall(section.body)
         height += _HEADING_MM + max(0, len(jobs) - 1) * _JOB_GAP_MM
         height += _count(jobs, 11, WIDE_MM) * 11 * 1.4 * PT_MM
         height += _count(_list_lines(section.body), 10.3, COLUMN_MM) * 10.3 * 1.45 * PT_MM
-    return height + (_FOOT_MM if has_foot else 0)
+    return height
 
 
 def _list_lines(html: Markup) -> list[str]:
