@@ -13,6 +13,7 @@ import click.testing
 import pytest
 
 from kubefolio.cli import main
+from kubefolio.cli.advice.exposure import remember_answer
 from kubefolio.cli.deploy.online import find_pages_url
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
@@ -117,6 +118,12 @@ def test_in_a_terminal_typing_replaces_the_suggestion(typed, name):
 def test_a_new_site_has_the_role_as_it_was_typed(role):
     run("init", ".", "--from", "../my home.json", answers=["Ann", role, "2", ""])
     assert load_settings(CONFIG).portfolio["role"] == role
+
+
+def test_the_answer_to_try_is_kept_for_a_relative_path():
+    remember_answer(shlex.quote(str(Path("../my home.json").resolve())), StatedExposure(internet=(HOST,)))
+    assert "Kept your answer" in run("init", ".", "--name", "Ann", "--from", "../my home.json")
+    assert load_settings(CONFIG).exposure.internet == (HOST,)
 
 
 def test_a_team_is_asked_for_no_role():
