@@ -94,6 +94,15 @@ def test_the_first_project_publishes_its_results_once_the_owner_deletes_the_note
     assert "Read from the cluster on" in site.read("site/index.html")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("measure", "is_told"), [("probes.availability.30d", True), ("applications.healthy", False)])
+def test_a_build_says_if_the_home_page_can_show_none_of_the_targets(tmp_path, measure, is_told, caplog):
+    site = make_site(tmp_path, deployment("shop/shop"))
+    site.write("mkdocs.yml", re.sub(rf"# (targets:|  - {{measure: {measure})", r"\1", site.read("mkdocs.yml")))
+    site.succeed("build")
+    assert ("none of your targets can be measured" in caplog.text) == is_told
+
+
 def test_the_proposed_results_are_no_part_of_the_audit_and_need_a_cluster():
     page = build_starter(Answers("Ann"))[PROJECT]
     names = re.findall(r"result:([\w.]+)", propose_results(page, read_example()))
