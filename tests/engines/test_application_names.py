@@ -384,9 +384,9 @@ def test_a_project_says_that_it_lacks_an_application_unless_that_is_known_to_be_
         pages = (BeautifulSoup(site.read(f"site/projects/{page}/index.html"), "html.parser") for page in others)
         marks = (page.select_one(".kf-now .kf-state") for page in pages)
         states.append([(mark.text, mark["class"][-1].removeprefix("kf-state--")) for mark in marks])
-    alone = ("1 of 1 healthy", "good")
-    partial = ("1 of 1 healthy, others not known", "quiet")
-    with_key = [("1 of 2 healthy", "bad"), alone, alone, partial]
+    alone = ("1 of 1 application healthy", "good")
+    partial = ("1 of 1 application healthy, others not known", "quiet")
+    with_key = [("1 of 2 applications healthy", "bad"), alone, alone, partial]
     assert states == [with_key, with_key, [partial, partial, alone, partial]]
 
 

@@ -25,7 +25,7 @@ def old_site(tmp_path_factory):
     site.configure(
         snapshot="old.json",
         max_age="1h",
-        only=["architecture", "applications"],
+        only=["architecture", "applications", "evidence"],
         portfolio={"name": "Ana", "cv": "cv.md"},
     )
     for path, text in PAGES.items():

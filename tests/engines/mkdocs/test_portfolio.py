@@ -42,7 +42,7 @@ def test_home_page_shows_the_owner_and_live_measures(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_a_project_shows_its_applications_state_and_the_list_only_problems(usual_site: Path) -> None:
     page, cards = ((usual_site / name / "index.html").read_text("utf-8") for name in ("projects/watch", "projects"))
-    assert page.index("</h1>") < page.index("Text.") < page.index("1 of 1 healthy")
+    assert page.index("</h1>") < page.index("Text.") < page.index("1 of 1 application healthy")
     assert "healthy" not in cards
     assert 'href="watch/"' in html.unescape(cards)
 

@@ -55,7 +55,7 @@ def test_state_of_a_project_is_that_of_its_worst_application() -> None:
     states = {name: str(one[0].health) for name, one in here.by_full_name.items()}
     live = read_status(here, project(*states), "projects/a/")
     healthy = sum(state == "Healthy" for state in states.values())
-    assert str(live.state.text) == f"{healthy} of {len(states)} healthy"  # type: ignore[union-attr]
+    assert str(live.state.text) == f"{healthy} of {len(states)} applications healthy"  # type: ignore[union-attr]
 
 
 def test_an_application_that_is_named_in_two_ways_counts_once() -> None:

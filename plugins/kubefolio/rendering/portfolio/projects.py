@@ -13,7 +13,7 @@ from kubefolio.core.conversion import convert
 from kubefolio.core.errors import PageError
 from kubefolio.core.front_matter import find_misspelt
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
+from kubefolio.core.language import tr, trn
 from kubefolio.core.text import TextError, naming
 from kubefolio.core.yaml_nodes import find_repeated
 from kubefolio.facts.base import Missing
@@ -149,10 +149,13 @@ class Status:
         good = sum(part.health.tone == "good" for part in self.parts)
         tones = {part.health.tone for part in self.parts}
         tone = next(tone for tone in ("bad", "warn", "quiet", "good") if tone in tones)
+        whole = len(self.parts)
+        text = trn(  # beside a project's nodes, a count without its noun would seem to be of them
+            "{good} of {count} application healthy", "{good} of {count} applications healthy", whole, good=good
+        )
         if self.is_partial:
-            text = tr("{count} of {whole} healthy, others not known", count=good, whole=len(self.parts))
-            return State(text, "quiet" if tone == "good" else tone)
-        return State(tr("{count} of {whole} healthy", count=good, whole=len(self.parts)), tone)
+            return State(tr("{state}, others not known", state=text), "quiet" if tone == "good" else tone)
+        return State(text, tone)
 
     @property
     def trouble(self) -> State | None:
