@@ -189,6 +189,7 @@ def test_every_volume_is_backed_up_publishes_both_numbers_and_no_other(tmp_path)
     site.succeed("build", "--no-strict")
     evidence = json.loads(site.read("site/evidence.json"))["claims"]
     assert [(claim["verdict"], claim["observed"], claim["total"]) for claim in evidence] == [("holds", 4, 4)] * 3
+    assert [(claim["observed_text"], claim["expected"]) for claim in evidence] == [("4", ">= 4")] * 3
     published = {measure["id"] for measure in json.loads(site.read("site/facts.json"))["measures"]}
     assert {"storage.backed_up", "storage.volumes"} <= published
     assert "storage.off_cluster" not in published

@@ -55,7 +55,9 @@ class Shown(HTMLParser):
     def handle_endtag(self, tag: str) -> None:
         """End it."""
         if tag == "data" and self._open:
-            self.found.append((*self._open, self._text))
+            _, value = self._open
+            own_text = re.sub(rf"^({re.escape(value)}) (?:of|de) \d+", r"\1", self._text)  # a total is another measure
+            self.found.append((*self._open, own_text))
             self._open = None
 
 

@@ -190,7 +190,7 @@ def _describe(verdict: Verdict) -> dict[str, object]:
         "expected": claim.expect,
         "tolerance": claim.tolerance or None,
         "observed": None if isinstance(taken.value, Missing) else taken.value,
-        "observed_text": taken.text,
+        "observed_text": replace(taken, total=None).text,  # as in facts.json
         "so_far": verdict.is_so_far,
         "observed_at": taken.observed_at,
         "sources": sorted({origin.source for origin in taken.origins}),
