@@ -141,3 +141,14 @@ def test_each_day_of_all_is_judged_by_its_own_total(earlier, today, summary, mis
     assert days.summary.startswith(summary)
     assert days.misses.startswith(misses)
     assert bool(days.misses) == bool(misses)
+
+
+@pytest.mark.parametrize(("part", "total"), [("7 7 -inf inf", "8 8 -inf inf"), ("0 7 0 7", "0 8 0 8")])
+def test_a_build_without_a_total_does_not_hide_a_miss_of_the_same_day(part, total):
+    yesterday = NOON - timedelta(days=1)
+    ranges = {"day": yesterday.date().isoformat(), "a.part": part, "a.total": total}
+    claim = Claim("a", "A", Place("a.md", 1), "a.part/a.total", "all")
+    (verdict,) = check_claims(Ledger((claim,)), {"a.part": count("a.part", 8), "a.total": count("a.total", 8)})
+    days = read_days(verdict, [State(yesterday, measures={}, ranges=ranges)])
+    assert days.description == "From 87.5% to 100%"
+    assert days.misses.startswith("met now, but ")

@@ -82,9 +82,12 @@ def _read_days_of_all(verdict: Verdict, part: Measurement, first_day: int, past:
 
 def _divide(part: DayRange, total: DayRange) -> DayRange:
     """Return a day's shares. The history doesn't say which values came together, so the bounds allow for any."""
-    if not (_has_value(part) and _has_value(total)) or total.low <= 0:
+    if not (_has_value(part) and _has_value(total)) or total.most <= 0:
         return DayRange()
-    shares = (part.least / total.least, part.most / total.most)
+    ends = ((part.least, total.least), (part.most, total.most))
+    shares = [count / whole for count, whole in ends if whole > 0]
+    if total.low <= 0:  # one build saw no total, which doesn't undo what the others saw
+        return DayRange(min(shares), max(shares))
     return DayRange(min(shares), max(shares), part.low / total.high, part.high / total.low)
 
 
