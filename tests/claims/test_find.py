@@ -88,6 +88,7 @@ def test_at_least_18_of_20_are_found_with_at_most_2_wrong(name: str) -> None:
         ("20+ volumes that are backed up", "storage.backed_up", ">= 20"),
         ("20+ volumes that are encrypted", "", ">= 20"),
         ("a lab. Every volume is backed up", "storage.backed_up/storage.volumes", "all"),
+        ("a lab. Every volume is backed up and encrypted", "storage.backed_up/storage.volumes", "all"),
         ("a lab, and all of my nodes are ready", "nodes.ready/nodes.total", "all"),
         ("a lab. All applications are deployed with GitOps", "gitops.share", ">= 100 %"),
         ("a 3-node quorum", "etcd.members", "== 3"),
@@ -198,6 +199,12 @@ def test_number_with_a_claim_is_suggested_as_a_link() -> None:
     [
         "Not every volume is backed up.",
         "Almost all nodes are ready.",
+        "All pods are running as non-root.",
+        "All applications are running behind SSO.",
+        "Every volume is backed up **off-site**.",
+        "Every volume is backed up nightly.",
+        "20 volumes are backed up off-site.",
+        "20 volúmenes están respaldados fuera del clúster.",
         "All volumes are backed up, except for the caches.",
         "All applications are managed by hand.",
         "All nodes are managed with GitOps.",
@@ -205,5 +212,5 @@ def test_number_with_a_claim_is_suggested_as_a_link() -> None:
         "I'd start with three control-plane nodes.",
     ],
 )
-def test_a_sentence_that_states_less_gets_no_claim(text: str) -> None:
+def test_a_sentence_that_states_more_or_less_gets_no_claim(text: str) -> None:
     assert [one.text for one in find(text) if one.measure] == []

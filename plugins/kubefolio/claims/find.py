@@ -137,7 +137,7 @@ def _count(match: re.Match[str]) -> Suggestion | None:
 
 def _every(match: re.Match[str]) -> Suggestion | None:
     sentence = Sentence.around(match)
-    if sentence.says(words.NOT_EVERY):
+    if sentence.says(words.NOT_EVERY) or not re.match(words.NO_MORE, sentence.after, _FLAGS):
         return None
     total = words.measure_of(words.NOUNS, f"{match['noun']}s")  # `every` takes the singular
     if total in ("applications.total", "workloads.total") and re.fullmatch(words.BY_GITOPS, match["state"], _FLAGS):

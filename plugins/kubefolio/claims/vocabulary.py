@@ -92,6 +92,8 @@ NEUTRAL = (
 """Adjectives that don't pick some out of all, as `stateful` does."""
 _RUNNING = r"running|healthy|ready|online|funcionando|corriendo|ejecutándose|en ejecución|activ[oa]s"
 _MANAGED = r"(?:managed|gestionad[oa]s)(?!\s+(?:manual|a mano|(?:by|with|via|con|por)\s+(?!argo|flux|git)))"
+NO_MORE = r"(?![\s*(\[]+(?!(?:and|y)\b)\w)"
+"""After a state: no words follow that say more than its measure, as in `backed up off-site` or `running as root`."""
 PARTS = (
     ("nodes.total", r"quorum|quórum|(?:de )?etcd", "etcd.members"),
     ("nodes.total", r"(?:ha |highly available )?control[- ]plane|master", "nodes.control_plane"),
@@ -101,7 +103,7 @@ PARTS = (
     ("applications.total", r"public|públic[oa]s|(?:open|exposed) to the internet", "applications.internet"),
     ("pods.total", r"running|corriendo|en ejecución", "pods.running"),
     ("workloads.total", _RUNNING, "workloads.available"),
-    ("storage.volumes", r"backed[- ]up|respaldados", "storage.backed_up"),
+    ("storage.volumes", rf"(?:backed[- ]up|respaldados){NO_MORE}", "storage.backed_up"),
 )
 """A total, words that name a part of it, and the measure of that part."""
 BY_GITOPS = (
@@ -113,7 +115,7 @@ NOT_EVERY = r"not|almost|nearly|except|but|apart from|no|casi|excepto|salvo|meno
 LINKING = r"that|which|are|is|all|que|están|son"
 NARROWING = (
     r"behind|without|exposed|backed|protected|encrypted|replicated|monitored|managed|use|have|fail\w*|down|went"
-    r"|detrás|sin|expuest\w+|protegid\w+|cifrad\w+|gestionad\w+|usan|tienen|caíd\w+"
+    r"|detrás|sin|respaldad\w+|expuest\w+|protegid\w+|cifrad\w+|gestionad\w+|usan|tienen|caíd\w+"
 )
 """Words after a noun that say more than a total can test."""
 EACH = r"each|every|per|apiece|cada|por nodo"
