@@ -12,11 +12,11 @@ from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.claims.results import parse_results
 from kubefolio.core.errors import KubefolioError
 from kubefolio.facts.base import Missing, Origin, Partial
-from kubefolio.facts.measure_name import split_total
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.base import STAND_IN, Bounds
 from kubefolio.measures.fleet import measure_fleet
+from kubefolio.measures.part_and_total import split_total
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
 from tests.engines.sites import SmallSite
 from tests.model import backup_objects
@@ -53,6 +53,7 @@ def judge(place, measure, expect, measured=MEASURED):
 def with_nodes(ready, total, **of_total):
     return {
         **MEASURED,
+        "pods.running@web": MEASURED["pods.running@web"],
         "nodes.ready": replace(MEASURED["nodes.ready"], value=ready),
         "nodes.total": replace(MEASURED["nodes.total"], value=total, **of_total),
     }
@@ -84,6 +85,7 @@ def test_a_bare_number_has_the_meaning_of_its_place():
         (NODES, "all", "fails", "4 of 5"),
         (NODES, ">= 4", "holds", "4 of 5"),
         (f"home/{NODES}", "All", "holds", "3 of 3"),
+        ("home/pods.running@web/nodes.total", "all", "fails", "0 of 3"),
         ("lab/nodes.ready/lab/nodes.total", "= all", "fails", "1 of 2"),
     ],
 )
@@ -92,7 +94,7 @@ def test_every_place_has_the_same_verdict(place, measure, expect, outcome, text)
     assert (verdict.outcome, verdict.taken.text) == (outcome, text)
 
 
-@pytest.mark.parametrize("name", ["home/nodes.total", "version@media/app.v2", "home/pods.running@media/web", "a.b/"])
+@pytest.mark.parametrize("name", ["home/nodes.total", "version@media/app.v2", "home/pods.running@media/a.io", "a.b/"])
 def test_other_slashes_name_no_total(name):
     assert split_total(name) == (name, "")
 

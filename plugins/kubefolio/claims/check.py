@@ -10,17 +10,18 @@ from typing import Literal
 from kubefolio.claims.expectation import build_test, is_all, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger, refuse
 from kubefolio.claims.targets import settle_target
-from kubefolio.claims.totals import add_total, check_total, explain_no_total, explain_undecidable
+from kubefolio.claims.totals import NO_TOTAL, add_total, check_total, explain_undecidable
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message, use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
-from kubefolio.facts.measure_name import parse_measure_name, split_total
+from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
 from kubefolio.measures.coverage import COVERED, find_least
+from kubefolio.measures.part_and_total import split_total
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
 OUTCOMES: tuple[Outcome, ...] = ("fails", "cannot-tell", "holds", "stated")
@@ -73,7 +74,7 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
     if not is_all(claim.expect) or taken.measure.unit == "text":
         return settle_target(claim, taken.measure.unit) if claim.typed else claim
     if claim.is_target and not claim.names[1:]:  # earlier releases built such a site
-        claim = replace(claim, remark=explain_no_total(claim))
+        claim = replace(claim, remark=NO_TOTAL)
     return replace(claim, expects_all=True)
 
 
@@ -119,7 +120,7 @@ def _check_expectation(claim: Claim, taken: Measurement, total: Measurement | No
     if total:
         check_total(claim, taken, total)
     elif claim.expects_all and not claim.is_target:
-        raise ValueError(explain_no_total(claim))
+        raise ValueError(NO_TOTAL)
     expect = ">= 0" if claim.expects_all else claim.expect  # any total will do to try the tolerance
     build_test(parse_terms(expect), taken.measure.unit, claim.tolerance)
 

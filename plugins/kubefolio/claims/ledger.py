@@ -19,7 +19,7 @@ from kubefolio.core.page_text import blank_code_blocks
 from kubefolio.core.spelling import spell_duration, suggest
 from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
-from kubefolio.facts.measure_name import list_names
+from kubefolio.measures.part_and_total import list_names
 
 Severity = Literal["fail", "warn"]
 

@@ -8,18 +8,11 @@ from kubefolio.claims.expectation import parse_terms
 from kubefolio.claims.ledger import Claim
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
-from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
 from kubefolio.measures.days import find_range
 
 _INEXACT = Missing("its total isn't known exactly", "undecidable")
-
-
-def explain_no_total(claim: Claim) -> str:
-    """Return what to write if a claim expects `all`, but names no total."""
-    if parse_measure_name(claim.measure).application:
-        return "'all' needs a total, and a measure of one application has none. Write a number"
-    return "'all' needs a total. Write it after the measure, as in nodes.ready/nodes.total"
+NO_TOTAL = "'all' needs a total. Write it after the measure, as in nodes.ready/nodes.total"
 
 
 def check_total(claim: Claim, part: Measurement, total: Measurement) -> None:

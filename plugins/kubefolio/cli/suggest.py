@@ -20,7 +20,7 @@ from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
 from kubefolio.core.language import tr_known, use_language
 from kubefolio.core.terminal import plain
-from kubefolio.facts.measure_name import list_names
+from kubefolio.measures.part_and_total import list_names
 from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_claims, read_pages, read_written
 
 _TAG = re.compile(r"<[a-zA-Z/][^>]*>")

@@ -1,10 +1,6 @@
-"""The name of a measure as owners write it: `cluster/measure@application`, or `part/total`."""
+"""The name of a measure as owners write it: `cluster/measure@application`."""
 
-import re
 from typing import NamedTuple
-
-_PART_AND_TOTAL = re.compile(r"((?:[^./@]+/)?[^./@]*\.[^/@]*)/(.+)")
-"""The part has no `@`, because a slash after that belongs to the application's name."""
 
 
 class MeasureName(NamedTuple):
@@ -30,23 +26,3 @@ def parse_measure_name(name: str) -> MeasureName:
     measure, _, application = name.partition("@")
     cluster, _, id_ = measure.rpartition("/")
     return MeasureName(cluster, id_, application)
-
-
-def split_total(name: str) -> tuple[str, str]:
-    """Return the names in `part/total`; the total is empty if there's only one. It's in the part's cluster by default.
-
-    A measure's ID has a dot and a cluster's name has none, so `home/nodes.total` is one name.
-    """
-    names = _PART_AND_TOTAL.fullmatch(name)
-    if names is None:
-        return name, ""
-    part, total = names.groups()
-    cluster = parse_measure_name(part).cluster
-    if cluster and not parse_measure_name(total).cluster:
-        total = f"{cluster}/{total}"
-    return part, total
-
-
-def list_names(name: str) -> tuple[str, ...]:
-    """Return the one or two measures that a claim, a target or a result names."""
-    return tuple(filter(None, split_total(name)))

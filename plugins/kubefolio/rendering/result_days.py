@@ -18,11 +18,12 @@ from kubefolio.claims.ledger import Claim
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing
-from kubefolio.facts.measure_name import parse_measure_name, split_total
+from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range
 from kubefolio.facts.past.history import State
 from kubefolio.measures.base import Bounds, ListDays, Measure, Measurement, format_value
 from kubefolio.measures.days import find_range
+from kubefolio.measures.part_and_total import split_total
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.sparkline import EDGE, HEIGHT
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.core.page_text import BEFORE_TARGET, CONTAINERS, blank_code, blank_todos, list_macros
-from kubefolio.facts.measure_name import list_names
+from kubefolio.measures.part_and_total import list_names
 from kubefolio.pipeline.own_pages.written import split_front
 
 _NAME = r"""(?::\s*|\(\s*["'])(?P<name>[a-z][\w./@-]*\w)"""

@@ -22,9 +22,9 @@ from kubefolio.core.spelling import read_time
 from kubefolio.core.text import Mistake, TextError, naming
 from kubefolio.core.yaml_nodes import child, line_of
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.facts.measure_name import split_total
 from kubefolio.measures.availability import Objective, read_window
 from kubefolio.measures.base import describe_minutes
+from kubefolio.measures.part_and_total import split_total
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.tone import State

@@ -16,8 +16,9 @@ from kubefolio.core.conversion import Duration, checked_by, convert
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.language import tr_known
 from kubefolio.core.text import naming
-from kubefolio.facts.measure_name import list_names, parse_measure_name, split_total
+from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
+from kubefolio.measures.part_and_total import list_names, split_total
 
 PLUGIN = "kubefolio: portfolio"
 SCHEMES = ("https://", "http://", "mailto:")
