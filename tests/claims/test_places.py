@@ -157,6 +157,18 @@ def test_a_target_of_all_without_a_total_still_builds_but_is_not_met():
     assert "'all' needs a total" in verdict.claim.remark
 
 
+@everywhere
+@pytest.mark.parametrize(("share", "outcome"), [(1.0, "holds"), (0.999, "fails")])
+def test_all_of_a_share_is_100_percent(place, share, outcome):
+    measured = {"gitops.share": replace(MEASURED["gitops.share"], value=share)}
+    assert judge(place, "gitops.share", "all", measured).outcome == outcome
+
+
+def test_a_total_may_be_tiny():
+    measured = {name: replace(MEASURED[name], value=0.00001) for name in ("cpu.used", "cpu.requested")}
+    assert judge(as_claim, "cpu.used/cpu.requested", "all", measured).outcome == "holds"
+
+
 def test_a_text_may_be_the_word_all():
     measured = {"nodes.os": replace(MEASURED["nodes.os"], value="all")}
     assert judge(as_claim, "nodes.os", "all", measured).outcome == "holds"

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from decimal import Decimal
 from math import inf
 from typing import Literal
 
@@ -73,7 +74,10 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
         return claim
     if not is_all(claim.expect) or taken.measure.unit == "text":
         return settle_target(claim, taken.measure.unit) if claim.typed else claim
-    if claim.is_target and not claim.names[1:]:  # earlier releases built such a site
+    _, total_name = split_total(claim.measure)
+    if not total_name and taken.measure.unit == "ratio":  # a share has its total built in
+        return replace(claim, expect=">= 100 %")
+    if not total_name and claim.is_target:  # earlier releases built such a site
         claim = replace(claim, remark=NO_TOTAL)
     return replace(claim, expects_all=True)
 
@@ -133,7 +137,8 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
     if total := _find_total(claim, measured):
         taken = add_total(claim, taken, total)
     if claim.expects_all and taken.total:
-        claim = replace(claim, expect=f">= {taken.total.value}")
+        whole = Decimal(str(taken.total.value))  # an expectation can't have an exponent
+        claim = replace(claim, expect=f">= {whole:f}")
     if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss
         taken = replace(taken, doubt="")
     return _judge_value(claim, taken)
