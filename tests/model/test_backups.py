@@ -125,8 +125,9 @@ def test_an_entry_that_can_match_nothing_is_refused():
 
 def test_a_total_is_partial_if_it_leaves_out_a_stated_backup():
     facts = read_objects(volume() + volume(name="other") + volsync())
-    assert not take(MEASURES[0], facts).gap
-    total = take(MEASURES[0], state_backups(facts, StatedBackups(backed_up=("*",))))
+    (backed_up,) = (measure for measure in MEASURES if measure.id == "storage.backed_up")
+    assert not take(backed_up, facts).gap
+    total = take(backed_up, state_backups(facts, StatedBackups(backed_up=("*",))))
     assert total.value == 1
     assert total.gap
 

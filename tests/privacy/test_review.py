@@ -401,4 +401,4 @@ def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     chosen = Choice(hide=("zorg",))
     source = public(facts, names=chosen) if is_snapshot else facts
     (problem,) = judge_names(Edition((Cluster("", source),), names=redactor(source, names=chosen).names))
-    assert "private (1)" in problem.text
+    assert "keeps 1 of your own names private" in problem.text

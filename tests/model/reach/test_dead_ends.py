@@ -295,7 +295,7 @@ def test_the_headline_and_the_summaries_say_that_routes_were_not_checked(field):
     world = World(facts, PRIVATE)
     assert "is healthy (routes not checked)" in unescape(show_application(facts, "shop", PRIVATE))
     assert build_pages(world)[0].view.counts == ("1 healthy (routes not checked)",)
-    assert "Routes weren't checked for 1 of them." in unescape(str(draw_map(world, "architecture/")))
+    assert "1 healthy (routes not checked)" in unescape(str(draw_map(world, "architecture/")))
 
 
 def _labelled_pod(place, **more):
