@@ -6,6 +6,7 @@ from html import unescape
 
 import pytest
 import yaml
+from msgspec import structs
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.claims import check_claims, parse_ledger
@@ -16,7 +17,9 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.base import STAND_IN, Bounds
 from kubefolio.measures.fleet import measure_fleet
-from kubefolio.measures.part_and_total import split_total
+from kubefolio.measures.part_and_total import name_with_total, split_total
+from kubefolio.rendering.markdown_extension import find
+from kubefolio.rendering.mentions import replace_mentions
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
 from tests.engines.sites import SmallSite
 from tests.model import backup_objects
@@ -83,7 +86,7 @@ def test_a_bare_number_has_the_meaning_of_its_place():
         ("lab/nodes.total", "2+", "holds", "2"),
         ("lab/nodes.total", "in [1, 3]", "fails", "2"),
         (NODES, "all", "fails", "4 of 5"),
-        (NODES, ">= 4", "holds", "4 of 5"),
+        ("nodes.ready / nodes.total", "all", "fails", "4 of 5"),
         (f"home/{NODES}", "All", "holds", "3 of 3"),
         ("home/pods.running@web/nodes.total", "all", "fails", "0 of 3"),
         ("lab/nodes.ready/lab/nodes.total", "= all", "fails", "1 of 2"),
@@ -131,10 +134,14 @@ def test_an_old_total_fails_no_claim():
     [
         ("nodes.ready/nodes.totl", "all", "unknown measure 'nodes.totl'. Did you mean 'nodes.total'?"),
         ("nodes.redy/nodes.total", "all", "unknown measure 'nodes.redy'. Did you mean 'nodes.ready'?"),
-        ("nodes.ready/memory.capacity", "all", "Name two numbers of the same unit"),
-        ("nodes.os/nodes.kernel", "all", "Name two numbers of the same unit"),
-        ("nodes.total/nodes.total", "all", "can't be its own total"),
-        (NODES, ">= 95 %", "Write all, or a number"),
+        (NODES, ">= 95 %", f"as {NODES} and the expected value as 'all'"),
+        ("storage.backed_up", "100%", f"as {BACKUPS} and the expected value as 'all'"),
+        ("nodes.ready", "== nodes.total", f"as {NODES} and the expected value as 'all'"),
+        (NODES, "3 of 3", f"as {NODES} and the expected value as 'all'"),
+        ("nodes.ready", "3/3", f"as {NODES} and the expected value as 'all'"),
+        (NODES, "all nodes", f"as {NODES} and the expected value as 'all'"),
+        ("storage.backed_up", "every volume", f"as {BACKUPS} and the expected value as 'all'"),
+        ("gitops.owned", "100%", "as gitops.share and the expected value as 'all'"),
     ],
 )
 def test_a_mistake_gets_one_line(place, measure, expect, message):
@@ -145,10 +152,82 @@ def test_a_mistake_gets_one_line(place, measure, expect, message):
 
 
 @pytest.mark.parametrize("place", [as_claim, as_row])
-@pytest.mark.parametrize("measure", ["nodes.ready", "pods.running@web"])
-def test_all_needs_a_total(place, measure):
-    with pytest.raises(KubefolioError, match="'all' needs a total"):
+@pytest.mark.parametrize(
+    ("measure", "advice"),
+    [("nodes.ready", NODES), ("storage.backed_up", BACKUPS), ("pods.running@web", "Write a number")],
+)
+def test_all_needs_a_total(place, measure, advice):
+    with pytest.raises(KubefolioError, match=f"'all' needs a total.*{advice}"):
         judge(place, measure, "all")
+
+
+@pytest.mark.parametrize("expect", ["all", ">= 1"])
+@pytest.mark.parametrize(
+    ("measure", "advice"),
+    [
+        ("nodes.ready/nodes.workers", f"Write the measure as {NODES}"),
+        ("nodes.ready/memory.capacity", f"Write the measure as {NODES}"),
+        ("nodes.total/nodes.ready", f"Write the part first: {NODES}"),
+        ("nodes.total/nodes.total", "It has no total"),
+        ("gitops.owned/workloads.total", "gitops.share"),
+        ("home/nodes.ready/lab/nodes.total", f"Write the measure as home/{NODES}"),
+    ],
+)
+def test_another_total_is_refused_or_leaves_a_target_without_a_verdict(measure, advice, expect):
+    measured = FLEET if "lab/" in measure else MEASURED
+    for place in (as_claim, as_row):
+        with pytest.raises(KubefolioError, match=advice):
+            judge(place, measure, expect, measured)
+    verdict = judge(as_target, measure, expect, measured)
+    assert (verdict.outcome, verdict.taken.total) == ("cannot-tell", None)
+    assert advice in verdict.claim.remark
+
+
+def test_the_advised_total_of_each_measure_is_accepted():
+    pairs = [pair for name in MEASURED if (pair := name_with_total(name))]
+    assert len(pairs) > 30
+    for pair in (*pairs, "applications.healthy/applications.total", "storage.backed_up/storage.claims"):
+        assert not judge(as_target, pair, "all").claim.remark
+
+
+@everywhere
+def test_any_pair_with_an_own_measure_is_judged(place):
+    ready = MEASURED["nodes.ready"]
+    measured = {**MEASURED, "racks.slots": replace(ready, measure=replace(ready.measure, is_owners=True))}
+    assert judge(place, "nodes.total/racks.slots", "all", measured).outcome == "holds"
+
+
+def test_a_target_with_a_number_does_not_show_its_total():
+    texts = [judge(place, NODES, ">= 2").taken.text for place in (as_claim, as_row, as_target)]
+    assert texts == ["3 of 3", "3 of 3", "3"]
+
+
+def test_a_targets_mistake_names_its_measure():
+    targets = [{"measure": BACKUPS, "target": "all"}, {"measure": "storage.backed_up", "target": "100 %"}]
+    with pytest.raises(KubefolioError, match=r"mkdocs.yml:1: storage.backed_up: '100 %'"):
+        check_claims(claim_targets(parse_profile({"targets": targets}), MEASURED, CATALOGUE), MEASURED)
+
+
+def measure_backups(*, proven, missing):
+    """Return the measures of a cluster with one stated backup, and maybe a proven and a missing one."""
+    objects = backup_objects.volume(name="stated")
+    objects += [*backup_objects.volume(), *backup_objects.volsync()] if proven else []
+    objects += backup_objects.volume(name="missing") if missing else []
+    facts = read_objects(objects)
+    claims = tuple(structs.replace(each, stated_backup=each.name == "stated") for each in facts.volume_claims.known)
+    return measure_all(structs.replace(facts, volume_claims=structs.replace(facts.volume_claims, value=claims)))
+
+
+@everywhere
+@pytest.mark.parametrize(("proven", "text"), [(True, "at most 2 of 3"), (False, "at most 1 of 2")])
+def test_a_volume_without_a_backup_misses_all_beside_a_stated_one(place, proven, text):
+    before = measure_backups(proven=proven, missing=False)
+    after = measure_backups(proven=proven, missing=True)
+    assert judge(place, BACKUPS, "all", before).outcome == "cannot-tell"
+    verdict = judge(place, BACKUPS, "all", after)
+    assert (verdict.outcome, verdict.taken.text) == ("fails", text)
+    assert after["storage.backed_up"].value == before["storage.backed_up"].value
+    assert judge(place, BACKUPS, "all", measure_fleet({"home": before, "lab": after})).outcome == "fails"
 
 
 def test_a_target_of_all_without_a_total_still_builds_but_is_not_met():
@@ -229,3 +308,33 @@ def test_the_site_does_not_tell_which_volume_has_no_backup(tmp_path):
         built.append({path: site.read(f"site/{path}") for path in ("index.html", "evidence.json", "facts.json")})
     assert built[0] == built[1]
     assert "Volumes backed up: 3 of 4" in unescape(built[0]["index.html"])
+
+
+@pytest.mark.slow
+def test_a_target_with_a_number_keeps_its_total_private_and_check_explains_the_others(tmp_path):
+    site = write_site(tmp_path, without_backup="")
+    targets = [
+        {"measure": "storage.off_cluster/storage.backed_up", "target": "2"},
+        {"measure": "nodes.ready", "target": "all"},
+        {"measure": "nodes.total/nodes.ready", "target": "all"},
+    ]
+    site.configure(snapshot="private.json", portfolio={"name": "Ana", "targets": targets})
+    site.write("claims.yml", "[]")
+    table = "| What | Target | Value |\n|---|---|---|\n| Pods | >= 0 | [x](result:pods.running / pods.total) |"
+    site.write("docs/index.md", f'# Home\n\n{table}\n\n{{{{ portfolio("targets") }}}}\n')
+    site.succeed("build", "--no-strict")
+    assert "storage.off_cluster" in site.read("site/facts.json")
+    for path in ("facts.json", "evidence.json"):
+        assert "storage.backed_up" not in site.read(f"site/{path}")
+    assert "result:" not in site.read("site/index.html")
+    output = " ".join(site.succeed("check").split())
+    assert f"No verdict: 'all' needs a total. Write the measure as {NODES}" in output
+    assert f"Write the part first: {NODES}" in output
+    assert "mkdocs.yml:" in output
+
+
+@pytest.mark.parametrize("name", [NODES, "nodes.ready / nodes.total"])
+def test_a_link_to_two_measures_says_what_to_write(name):
+    html = f'<a href="measure:{name}">3 of 3</a>'
+    with pytest.raises(KubefolioError, match=r"two links, as in .*measure:nodes.ready\) of .*measure:nodes.total\)"):
+        replace_mentions(html, lambda mention: find(MEASURED, mention.name, "measure", "").text)

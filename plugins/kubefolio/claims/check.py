@@ -11,7 +11,14 @@ from typing import Literal
 from kubefolio.claims.expectation import build_test, is_all, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger, refuse
 from kubefolio.claims.targets import settle_target
-from kubefolio.claims.totals import NO_TOTAL, add_total, check_total, explain_undecidable
+from kubefolio.claims.totals import (
+    NOT_ITS_TOTAL,
+    add_total,
+    check_amounts,
+    explain_no_total,
+    explain_undecidable,
+    explain_wrong_total,
+)
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import Message, use_language
 from kubefolio.core.owner_file import read_duration
@@ -72,13 +79,15 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
     taken = find_measure(claim, measured) if claim.measure else None
     if taken is None:
         return claim
+    if claim.is_target:  # earlier releases built a site with any pair
+        claim = replace(claim, remark=_explain_wrong_total(claim, taken, measured))
     if not is_all(claim.expect) or taken.measure.unit == "text":
         return settle_target(claim, taken.measure.unit) if claim.typed else claim
     _, total_name = split_total(claim.measure)
     if not total_name and taken.measure.unit == "ratio":  # a share has its total built in
         return replace(claim, expect=">= 100 %")
     if not total_name and claim.is_target:  # earlier releases built such a site
-        claim = replace(claim, remark=NO_TOTAL)
+        claim = replace(claim, remark=explain_no_total(taken.measure))
     return replace(claim, expects_all=True)
 
 
@@ -91,6 +100,11 @@ def find_measure(claim: Claim, measured: Mapping[str, Measurement]) -> Measureme
 def _find_total(claim: Claim, measured: Mapping[str, Measurement]) -> Measurement | None:
     _, total = split_total(claim.measure)
     return _look_up(total, claim.window, measured) if total else None
+
+
+def _explain_wrong_total(claim: Claim, taken: Measurement, measured: Mapping[str, Measurement]) -> str:
+    total = _find_total(claim, measured)
+    return explain_wrong_total(claim, taken.measure, total.measure if total else None)
 
 
 def _look_up(name: str, window: str, measured: Mapping[str, Measurement]) -> Measurement | None:
@@ -108,23 +122,33 @@ def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterato
     part_name, total_name = split_total(claim.measure)
     taken = find_measure(claim, measured)
     total = _find_total(claim, measured)
-    if taken is None or (total_name and total is None):
+    if taken is None or (total_name in claim.shown_names and total is None):
         yield f"{claim.place}: {explain_unknown(total_name if taken else part_name, measured)}"
         return
     if claim.window and _add_window(part_name, claim.window) not in measured and not taken.measure.window:
         yield f"{claim.place}: {claim.id}: '{part_name}' has no time window. Remove 'window'"
     try:
-        _check_expectation(claim, taken, total)
+        _check_expectation(claim, taken, measured)
     except ValueError as error:
-        yield f"{claim.place}: {claim.says if claim.is_result else claim.id}: {error}"
+        yield f"{claim.place}: {_name_for_owner(claim, taken)}: {error}"
 
 
-def _check_expectation(claim: Claim, taken: Measurement, total: Measurement | None) -> None:
+def _name_for_owner(claim: Claim, taken: Measurement | None) -> str:
+    """Return what a claim is called in its file. The IDs of rows and targets are ours."""
+    if claim.is_result:
+        return claim.says
+    return taken.measure.id if claim.is_target and taken else claim.id
+
+
+def _check_expectation(claim: Claim, taken: Measurement, measured: Mapping[str, Measurement]) -> None:
     """Raise ValueError if a claim's expectation doesn't fit its measure."""
-    if total:
-        check_total(claim, taken, total)
-    elif claim.expects_all and not claim.is_target:
-        raise ValueError(NO_TOTAL)
+    if not claim.is_target:  # a target gets a remark instead
+        if mistake := _explain_wrong_total(claim, taken, measured):
+            raise ValueError(mistake)
+        if claim.expects_all and not _find_total(claim, measured):
+            raise ValueError(explain_no_total(taken.measure))
+    if not claim.expects_all:
+        check_amounts(claim, taken.measure)
     expect = ">= 0" if claim.expects_all else claim.expect  # any total will do to try the tolerance
     build_test(parse_terms(expect), taken.measure.unit, claim.tolerance)
 
@@ -134,7 +158,10 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
         return Verdict(claim, "stated", claim.stated)
     taken = find_measure(claim, measured)
     assert taken  # noqa: S101  # looked for above
-    if total := _find_total(claim, measured):
+    if _explain_wrong_total(claim, taken, measured):
+        return Verdict(claim, "cannot-tell", NOT_ITS_TOTAL, taken)
+    total = _find_total(claim, measured)
+    if total and claim.shown_names == claim.names:
         taken = add_total(claim, taken, total)
     if claim.expects_all and taken.total:
         whole = Decimal(str(taken.total.value))  # an expectation can't have an exponent
@@ -270,7 +297,7 @@ def describe(verdict: Verdict) -> str:
     claim = verdict.claim
     taken = verdict.taken
     kind = "target" if claim.is_target else "claim"
-    head = f"{claim.place}: result '{claim.says}'" if claim.is_result else f"{claim.place}: {kind} '{claim.id}'"
+    head = f"{claim.place}: {'result' if claim.is_result else kind} '{_name_for_owner(claim, taken)}'"
     if taken is None:
         return f"{head} is stated: {verdict.reason}"
     if verdict.outcome == "cannot-tell":

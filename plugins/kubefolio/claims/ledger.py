@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 import yaml
 
-from kubefolio.claims.expectation import parse_terms, spell_expectation
+from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
 from kubefolio.core.bounded_yaml import YamlLimitError
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.front_matter import find_misspelt, parse_front_matter
@@ -73,7 +73,7 @@ class Claim:
     typed: TypedTarget | None = None
     """The target of such a row."""
     remark: str = ""
-    """For the owner: how an ambiguous target was read."""
+    """For the owner: how an ambiguous target was read, or why a target can have no verdict."""
     expects_all: bool = False
     """Whether it was written with `all`. Once it's checked, `expect` has today's total."""
 
@@ -81,6 +81,12 @@ class Claim:
     def names(self) -> tuple[str, ...]:
         """Its measure, followed by the total if it has one."""
         return list_names(self.measure)
+
+    @property
+    def shown_names(self) -> tuple[str, ...]:
+        """Those of its names that it publishes. A target with a number has never published its total."""
+        has_number = not (self.expects_all or is_all(self.expect))
+        return self.names[:1] if self.is_target and has_number else self.names
 
     @property
     def sentence(self) -> str:
@@ -239,7 +245,7 @@ def _check_severity(severity: str) -> str:
 
 def spell_measure_name(name: str) -> str:
     """Return the name of a measure in its usual spelling."""
-    return name.strip().lower()
+    return re.sub(r"\s*/\s*", "/", name.strip().lower())
 
 
 def _check_expectation(text: str) -> str:

@@ -10,7 +10,8 @@ from dataclasses import replace
 from itertools import pairwise, takewhile
 
 from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
-from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse
+from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse, spell_measure_name
+from kubefolio.claims.totals import advise_all
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import ENGLISH, mark
 from kubefolio.core.page_text import blank_code
@@ -19,7 +20,7 @@ from kubefolio.core.text import line_at
 MY_WORD = "mine"
 """Stands in a link for the name of a claim or measure, if only the owner vouches for the words."""
 
-_LINK = re.compile(r"""(?:\]\(|<a\s[^>]*?href=["']?)result:\s*([^\s"')>]*)""")
+_LINK = re.compile(r"""(?:\]\(|<a\s[^>]*?href=["']?)result:\s*((?:\s*/\s*(?=\w)|[^\s"')>])*)""")
 _RULE = re.compile(r"[\s>]*\|?\s*:?-+:?\s*(\|\s*:?-+:?\s*)+\|?\s*")
 """The line below a table's headings."""
 _BAR = re.compile(r"(?<!\\)\|")
@@ -90,7 +91,7 @@ def find_target_column(headings: Sequence[str]) -> int | None:
 def find_measure_name(cell: str) -> str:
     """Return the measure that a cell links to; empty if its value is the owner's word."""
     link = _LINK.search(cell)
-    return link[1].lower() if link and link[1] != MY_WORD else ""
+    return spell_measure_name(link[1]) if link and link[1] != MY_WORD else ""
 
 
 def strip_markup(cell: str) -> str:
@@ -105,7 +106,7 @@ def find_units(*titles: str) -> tuple[str, ...]:
     return tuple(end[1] or end[2] for end in ends if end)
 
 
-def read_target(cell: str, units: Sequence[str] = ()) -> str:
+def read_target(cell: str, units: Sequence[str] = (), measure: str = "") -> str:
     """Return the expectation in a cell, or raise ValueError. A high share alone is a minimum."""
     target = spell_expectation(strip_markup(cell))
     if is_all(target):
@@ -118,7 +119,8 @@ def read_target(cell: str, units: Sequence[str] = ()) -> str:
         raise ValueError(f"the target '{target}' needs a direction. Write < {target}, > {target} or = {target}")
     if not _COMPARISON.match(target):
         problem = f"the target '{target}' can't be compared with a value" if target.strip("-–—") else "it has no target"  # noqa: RUF001
-        raise ValueError(f"{problem}. Write one like < 30 min or >= 99.9 %")
+        advice = advise_all(measure) or "Write one like < 30 min or >= 99.9 %"
+        raise ValueError(f"{problem}. {advice}")
     parse_terms(target)
     return target
 
@@ -197,5 +199,5 @@ def _read_row(headings: Sequence[str], row: Sequence[Cell], columns: Columns, cl
     if columns.target is None:
         raise ValueError("its table has no targets. Add a column with the heading Target")
     units = find_units(row[0].text, headings[columns.target], headings[columns.value])
-    target = read_target(row[columns.target].text, units)
+    target = read_target(row[columns.target].text, units, measure)
     return replace(claim, measure=measure, expect=target, typed=TypedTarget(target, units, language))

@@ -13,7 +13,7 @@ from babel.numbers import get_decimal_symbol, get_group_symbol
 from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, TypedTarget
 
-_BARE_NUMBER = re.compile(r"[-+]?[\d.,' _]*\d")
+BARE_NUMBER = re.compile(r"[-+]?[\d.,' _]*\d")
 _ONE_GROUP = re.compile(r"(?<![\d.,])([1-9]\d{0,2})([.,])(\d{3})(?![\d.,])")
 """A number like `1.500`, which is 1500 or 1.5."""
 _ONE_PERCENT = Decimal("0.01")
@@ -56,7 +56,7 @@ def _settle_amount(amount: str, typed: TypedTarget, unit: str) -> tuple[str, boo
         elif mark == "," or not is_clear:
             decimals = after[:-1] if after.endswith("0") else f"{after}0"  # only three have two readings
             amount = amount.replace(number[0], f"{before}.{decimals}")
-    if not _BARE_NUMBER.fullmatch(amount):
+    if not BARE_NUMBER.fullmatch(amount):
         return amount, is_clear
     for symbol in typed.units:
         with suppress(ValueError):  # the heading's unit may be for other rows

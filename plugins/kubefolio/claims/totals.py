@@ -3,34 +3,92 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from itertools import filterfalse
 
-from kubefolio.claims.expectation import parse_terms
+from msgspec import structs
+
+from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim
+from kubefolio.claims.targets import BARE_NUMBER
 from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
-from kubefolio.measures import Measurement
+from kubefolio.measures import Measure, Measurement
+from kubefolio.measures.base import Bounds
 from kubefolio.measures.days import find_range
+from kubefolio.measures.part_and_total import is_built_in, is_part_of, name_with_total, split_total
 
 _INEXACT = Missing("its total isn't known exactly", "undecidable")
-NO_TOTAL = "'all' needs a total. Write it after the measure, as in nodes.ready/nodes.total"
+NOT_ITS_TOTAL = Message("it isn't a part of its total")
 
 
-def check_total(claim: Claim, part: Measurement, total: Measurement) -> None:
-    """Raise ValueError if a claim can't compare this part with this total."""
-    part_name, total_name = claim.names
+def advise_all(name: str) -> str:
+    """Return how to expect all of a part or of `part/total`; empty if no total is known for it."""
+    _, total = split_total(name)
+    pair = name if total else name_with_total(name)
+    return f"To expect all, write the measure as {pair} and the expected value as 'all'" if pair else ""
+
+
+def explain_no_total(part: Measure) -> str:
+    """Return what to write if a claim expects `all`, but names no total."""
+    if not is_built_in(part):
+        return f"'all' needs a total. Write it after the measure, as in {part.id}/TOTAL"
+    if pair := name_with_total(part.id):
+        return f"'all' needs a total. Write the measure as {pair}"
+    return f"'all' needs a total, and '{part.id}' has none. Write a number, or a pair like nodes.ready/nodes.total"
+
+
+def explain_wrong_total(claim: Claim, part: Measure, total: Measure | None) -> str:
+    """Return why a claim's measure isn't a part of its total, and what to write; empty if it is, or names none.
+
+    `total` is None if the site doesn't publish it.
+    """
+    _, written = split_total(claim.measure)
+    if not written:
+        return ""
+    total_name = total.id if total else written
+    if is_built_in(part) and (total is None or is_built_in(total)):
+        if is_part_of(part.id, total_name):
+            return ""
+        return f"'{part.id}' isn't a part of '{total_name}'. {_advise_pair(part.id, total_name)}"
+    if total and (part.unit == "text" or part.unit != total.unit):
+        return f"'{part.id}' can't be a part of '{total_name}'. Name two numbers of the same unit"
+    if written == claim.names[0]:
+        return f"'{part.id}' can't be its own total. Write a part first, as in nodes.ready/nodes.total"
+    return ""
+
+
+def _advise_pair(part: str, total: str) -> str:
+    if is_part_of(total, part):
+        return f"Write the part first: {total}/{part}"
+    if pair := name_with_total(part):
+        return f"Write the measure as {pair}"
+    return "It has no total of its own, so name it alone and expect a number"
+
+
+def check_amounts(claim: Claim, part: Measure) -> None:
+    """Raise ValueError if a part's count is compared with something else, such as `100%` or `3 of 3`.
+
+    Today's number in its place would stay met when the total grows, so the advice leads to `all`.
+    """
+    _, total = split_total(claim.measure)
+    name = f"{part.id}/{total}" if total else part.id
+    advice = advise_all(name) if total or is_built_in(part) else ""
+    if part.unit != "count" or not advice:
+        return
     operands = [operand for term in parse_terms(claim.expect) for operand in term.operands]
-    if part.measure.unit == "text" or part.measure.unit != total.measure.unit:
-        raise ValueError(f"'{part_name}' can't be a part of '{total_name}'. Name two numbers of the same unit")
-    if part_name == total_name:
-        raise ValueError(f"'{part_name}' can't be its own total. Write a part first, as in nodes.ready/nodes.total")
-    if part.measure.unit != "ratio" and any(operand.endswith("%") for operand in operands):
-        raise ValueError("a part of a total can't be compared with a percentage. Write all, or a number")
+    for operand in filterfalse(BARE_NUMBER.fullmatch, operands):  # a mistyped number has its own message
+        try:
+            parse_amount(operand, part.unit)
+        except ValueError:
+            raise ValueError(f"'{operand}' isn't a count. {advice}") from None
 
 
 def add_total(claim: Claim, part: Measurement, total: Measurement) -> Measurement:
     """Return a measurement with its total. For `all`, it's only as certain as that total."""
     seen = find_range(total)
     is_exact = seen.low == seen.high
+    if claim.expects_all and is_exact and part.ceiling is not None and part.ceiling < seen.low:
+        part = _as_ceiling(part, part.ceiling)
     if isinstance(part.value, Missing):
         return part
     if not claim.expects_all:  # the total is only shown
@@ -40,6 +98,13 @@ def add_total(claim: Claim, part: Measurement, total: Measurement) -> Measuremen
         return replace(part, total=total, origins=origins, doubt=part.doubt or total.doubt)
     reason = total.value if isinstance(total.value, Missing) else total.gap or _INEXACT
     return Measurement(part.measure, reason, origins)
+
+
+def _as_ceiling(part: Measurement, ceiling: float) -> Measurement:
+    """Return an uncertain count as the most that it can be, which is certain."""
+    least = part.value if isinstance(part.value, int | float) else 0
+    origins = tuple(structs.replace(origin, partial=None) for origin in part.origins)
+    return Measurement(part.measure, ceiling, origins, doubt=part.doubt, bounds=Bounds(least, ceiling), form="most")
 
 
 def explain_undecidable(taken: Measurement) -> str:

@@ -32,7 +32,8 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, name_cluster, sum_up
-from kubefolio.measures.applications import NOT_LISTED, explain_unknown
+from kubefolio.measures.applications import NOT_LISTED
+from kubefolio.measures.part_and_total import explain_unknown_in_page
 from kubefolio.pipeline.edition import list_site_problems
 from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
 from kubefolio.pipeline.own_pages.written import read_pages
@@ -40,6 +41,7 @@ from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER, qualify_scan
 from kubefolio.pipeline.scan import judge_unapproved
+from kubefolio.pipeline.steps import locate_targets
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN
 from kubefolio.privacy.known import ORDER
@@ -180,12 +182,12 @@ def _find_broken_pages() -> Iterator[Finding]:
 
 def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Finding]:
     """Yield unknown names in pages, how many claims, targets and results are true, and a finding for each other one."""
-    targets = claim_targets(site.profile, site.prose.measured, site.catalogue)
+    targets = claim_targets(site.profile, site.prose.measured, site.catalogue, locate_targets(CONFIG))
     yield from _find_unknown_references({claim.id for claim in (*site.claims.claims, *targets.claims)}, site)
     verdicts = check_claims(site.claims, site.prose.measured)
     yield from _count_claims([verdict for verdict in verdicts if not verdict.claim.is_result])
     with suppress(LedgerError):  # the trial build reports it, with its line
-        yield from _count_met(check_claims(targets, site.prose.measured), "Targets")
+        yield from _describe_targets(check_claims(targets, site.prose.measured))
     yield from _count_met([verdict for verdict in verdicts if verdict.claim.is_result], "Results")
     obstacles = Obstacles(site, is_private=is_private)
     for verdict in verdicts:
@@ -196,6 +198,14 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
             yield _describe(verdict, "error" if verdict.stops else "warning", "\n".join(lines))
         elif verdict.outcome == "cannot-tell" and _has_failed(verdict, site):
             yield _describe(verdict, "unverified", f"Not verified: {verdict.reason}.")
+
+
+def _describe_targets(verdicts: Collection[Verdict]) -> Iterator[Finding]:
+    """Yield how many targets are met, and what to write for each that can have no verdict."""
+    yield from _count_met(verdicts, "Targets")
+    for verdict in verdicts:
+        if verdict.claim.remark:
+            yield _describe(verdict, "warning", f"No verdict: {verdict.claim.remark}.")
 
 
 def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
@@ -231,7 +241,7 @@ def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator
             kind, name = reference.groups()
             if name == MY_WORD or name in (claims if kind == "claim" else measured):
                 continue
-            problem = suggest(kind, name, claims) if kind == "claim" else explain_unknown(name, measured)
+            problem = suggest(kind, name, claims) if kind == "claim" else explain_unknown_in_page(name, measured)
             yield Finding("error", problem, "Claims", page, line_at(text, reference.start()))
     names = site.measured.open_names()
     for place, problem in judge_measured_applications(CONFIG, site.settings.claims, measured, names):
@@ -261,7 +271,8 @@ def _compare(verdict: Verdict) -> str:
 
 def _describe(verdict: Verdict, level: Level, why: str) -> Finding:
     place = verdict.claim.place
-    return Finding(level, f'"{verdict.claim.says}"\n{why}', "Claims", place.file, place.line)
+    topic = "Targets" if verdict.claim.is_target else "Claims"
+    return Finding(level, f'"{verdict.claim.says}"\n{why}', topic, place.file, place.line)
 
 
 # --- names

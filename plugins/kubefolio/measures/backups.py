@@ -37,6 +37,15 @@ def _count(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], facts: FactSe
     return count
 
 
+def _find_ceiling(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], facts: FactSet) -> int | None:
+    """Count the volumes that have a backup, or may have one; None if there may be more volumes."""
+    claims = [claim for claim in facts.volume_claims.known if claim.holds_own_data]
+    if facts.volume_claims.origin.partial:
+        return None
+    verdicts = (judge(find_backups(facts), claim) for claim in claims)
+    return sum(isinstance(verdict, NotKnown) or verdict.value for verdict in verdicts)
+
+
 MEASURES = (
     Measure(
         "storage.volumes",
@@ -52,6 +61,7 @@ MEASURES = (
         "Volumes with a completed backup, however old. A snapshot on the volume's own disks doesn't count.",
         partial(_count, Backups.judge),
         adds_up=True,
+        find_ceiling=partial(_find_ceiling, Backups.judge),
     ),
     Measure(
         "storage.off_cluster",
@@ -59,5 +69,6 @@ MEASURES = (
         "Volumes with a completed backup that's known to be kept outside the cluster.",
         partial(_count, Backups.judge_off_cluster),
         adds_up=True,
+        find_ceiling=partial(_find_ceiling, Backups.judge_off_cluster),
     ),
 )

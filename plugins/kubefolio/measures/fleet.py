@@ -1,8 +1,9 @@
 """Measures of several clusters: those of each one as `name/measure`, and sums."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 from functools import partial
+from math import isfinite
 
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import Message, tr
@@ -11,6 +12,7 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import MEASURES
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.base import Bounds, Measurement, format_value
+from kubefolio.measures.days import find_range
 
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
 
@@ -32,7 +34,7 @@ def measure_fleet(clusters: Mapping[str, Taken], find_cluster: _FindCluster = la
     for id_ in SUMS:
         parts = {name: taken[id_] for name, taken in clusters.items()}
         if not any(part.measure.is_owners for part in parts.values()):
-            sums[id_] = _sum(parts)
+            sums[id_] = replace(_sum(parts), ceiling=_add_ceilings(parts.values()))
     return Measurements(sums | own, partial(_find_in_cluster, clusters, find_cluster))
 
 
@@ -88,6 +90,14 @@ def _sum(parts: Mapping[str, Measurement]) -> Measurement:
         qualifier=max(measurement.qualifier for measurement in parts.values()),
         scope=max(measurement.scope for measurement in parts.values()),
     )
+
+
+def _add_ceilings(parts: Collection[Measurement]) -> float | None:
+    """Return the most that a sum can be; None if no part has a ceiling, or one may be of any size."""
+    if all(part.ceiling is None for part in parts):
+        return None
+    ceiling = exact_sum(find_range(part).high if part.ceiling is None else part.ceiling for part in parts)
+    return ceiling if isfinite(ceiling) else None
 
 
 def _add_bounds(total: float, parts: Iterable[Measurement]) -> Bounds | None:

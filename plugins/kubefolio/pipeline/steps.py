@@ -190,7 +190,7 @@ def read_written(
     profile = measured.profile
     with use_language(measured.site.language):
         targets = claim_targets(
-            profile, measured.measurements, measured.catalogue, _locate_targets(measured.config_file)
+            profile, measured.measurements, measured.catalogue, locate_targets(measured.config_file)
         )
     claims = targets + read_ledger(measured.config_file.parent, measured.settings.claims, pages.list_paths(), original)
     projects = pages.list_projects(profile.projects)
@@ -221,7 +221,7 @@ def read_written(
     return WrittenSite(site, claims, portfolio)
 
 
-def _locate_targets(config_file: Path) -> Iterator[Place]:
+def locate_targets(config_file: Path) -> Iterator[Place]:
     for file, options in find_options(config_file):
         targets = child(child(options, "portfolio"), "targets")
         if isinstance(targets, yaml.SequenceNode):

@@ -30,7 +30,7 @@ from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
-from kubefolio.measures.applications import explain_unknown
+from kubefolio.measures.part_and_total import explain_unknown_in_page
 from kubefolio.rendering.components.diagnosis import hide_diagnosis, word_for_visitors
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.labels import Labels
@@ -186,7 +186,7 @@ def find(known: Mapping[str, T], name: str, kind: str, hint: str) -> T:
     """Return a claim or a measurement by name."""
     if name in known:
         return known[name]
-    text = explain_unknown(name, known) if kind == "measure" else suggest(kind, name, known)
+    text = explain_unknown_in_page(name, known) if kind == "measure" else suggest(kind, name, known)
     raise PageError(text if text.endswith("?") else f"{text}. {hint}")
 
 

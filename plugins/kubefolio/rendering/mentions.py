@@ -15,8 +15,9 @@ NOT_PROSE = re.compile(rf"{UNSEEN}|<(?P<code>{'|'.join(CODE_TAGS)})\b.*?</(?P=co
 
 _KIND = "(?P<kind>claim|measure|result)"
 _NAME = r"(?P<name>[\w./@-]+)"
+_HREF_NAME = r"""(?:\s*/\s*(?=\w)|[^"'>\s])+"""
 _QUOTE = r"""(?:["']|&quot;|&[lr][sd]quo;)"""
-_ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>[^"'>\s]+)[^>]*>(?P<words>.*?)</a>""", re.DOTALL)
+_ANCHOR = re.compile(rf"""<a\s[^>]*?href=["']?{_KIND}:(?P<name>{_HREF_NAME})[^>]*>(?P<words>.*?)</a>""", re.DOTALL)
 _TYPED_LINK = re.compile(rf"\[(?P<words>[^\[\]]*)\]\({_KIND}:{_NAME}\)")
 _TYPED_MACRO = re.compile(rf"\{{\{{\s*{_KIND}\({_QUOTE}{_NAME}{_QUOTE}\)(?P<as_text>\.text)?\s*\}}\}}")
 _TOKEN = re.compile(rf"{UNSEEN}|<(?P<closes>/?)(?P<tag>[a-z][\w-]*)[^>]*>|[\[{{]", re.DOTALL)

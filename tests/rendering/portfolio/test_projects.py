@@ -168,7 +168,7 @@ def test_a_phone_lists_the_owners_own_applications_as_the_map_does() -> None:
         ({"nam": "x"}, "nam"),
         ({"targets": [{"measure": "nodes.redy", "target": "3"}]}, "Did you mean 'nodes.ready'"),
         ({"targets": [{"measure": "nodes.ready"}]}, "nodes.ready: has no target"),
-        ({"targets": [{"measure": "nodes.ready", "target": "many"}]}, "nodes.ready: 'many' isn't a number"),
+        ({"targets": [{"measure": "nodes.ready", "target": "many"}]}, "nodes.ready: 'many' isn't a count"),
         (
             {"targets": [{"measure": "api.availability.30d", "target": "some"}]},
             "targets: 'some' isn't a num",
