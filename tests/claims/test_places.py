@@ -248,6 +248,13 @@ def test_a_total_may_be_tiny():
     assert judge(as_claim, "cpu.used/cpu.requested", "all", measured).outcome == "holds"
 
 
+@pytest.mark.parametrize(("unit", "value"), [("count", 1.125), ("ratio", 1.5)])
+def test_an_own_total_may_have_any_value(unit, value):
+    ready = MEASURED["nodes.ready"]
+    own = replace(ready, value=value, measure=replace(ready.measure, unit=unit, is_owners=True))
+    assert judge(as_claim, "own.part/own.total", "all", {"own.part": own, "own.total": own}).outcome == "holds"
+
+
 def test_a_text_may_be_the_word_all():
     measured = {"nodes.os": replace(MEASURED["nodes.os"], value="all")}
     assert judge(as_claim, "nodes.os", "all", measured).outcome == "holds"

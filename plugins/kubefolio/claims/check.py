@@ -164,11 +164,19 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
     if total and claim.shown_names == claim.names:
         taken = add_total(claim, taken, total)
     if claim.expects_all and taken.total:
-        whole = Decimal(str(taken.total.value))  # an expectation can't have an exponent
-        claim = replace(claim, expect=f">= {whole:f}")
+        claim = replace(claim, expect=f">= {_spell_total(taken.total)}")
     if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss
         taken = replace(taken, doubt="")
     return _judge_value(claim, taken)
+
+
+def _spell_total(total: Measurement) -> str:
+    """Return a total as an amount in an expectation, which has no exponent and only one reading."""
+    whole = Decimal(str(total.value))
+    if total.measure.unit == "ratio":
+        return f"{whole * 100:f} %"
+    text = f"{whole:f}"
+    return f"{text}0" if re.search(r"\.\d{3}$", text) else text  # 1.125 could be 1125
 
 
 def _judge_value(claim: Claim, taken: Measurement) -> Verdict:
