@@ -106,6 +106,11 @@ class Portfolio:
         now = self.world.facts.observed_at if self.world.facts.example else self.world.site.now
         return (now or datetime.now(UTC)).date()
 
+    @property
+    def lacks_all_targets(self) -> bool:
+        """Return whether the owner chose targets, of which this cluster can measure none."""
+        return bool(self.profile.targets) and not list_goals(self.world, self.profile, "", self.find_page)
+
     def link(self, path: str, page: str) -> str:
         """Return the relative link to a page or a file in docs/; empty for an empty path."""
         if not path:
