@@ -531,7 +531,6 @@ MOVED_NAMES = {
         "rendering.pages.metrics.volumes": "VolumeRow rank_volumes",
     },
     "rendering.pages.reliability.machines": {
-        "compat.machines": "MachineTable UsageCell build_machine_table",
         "compat.week": "trace_week",
     },
     "rendering.templates": {

@@ -68,8 +68,15 @@ def test_large_clusters_show_the_fullest_nodes_and_the_median() -> None:
         return tuple(Series(((U("nodename"), U(f"n-{at:02}")),), one.known[at % 3].points) for at in range(30))
 
     shown = view(with_series(multiply), WITHOUT_METRICS)
-    assert len(shown.machines.rows) == 5
-    assert shown.machines.note.startswith("The 5 fullest of 30. The median is 45.6")
+    assert len(shown.node_history.rows) == 5
+    assert shown.node_history.note.startswith("The 5 fullest of 30. The median is 45.6")
+
+
+def test_the_released_table_of_machines_still_has_a_chart_and_a_peak_in_each_cell() -> None:
+    assert view(EXAMPLE).machines.rows == {}
+    _cpu, (drawing, peak), _disk = view(EXAMPLE, WITHOUT_METRICS).machines.rows["talos-w-01"]
+    assert len(read_charts(drawing, "")) == 1
+    assert peak == "61%"
 
 
 def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
@@ -79,7 +86,7 @@ def test_a_nodes_chart_is_empty_where_it_has_no_data() -> None:
         points = tuple(Point(start + timedelta(hours=hour), value) for hour, value in values.items())
         return (Series(((U("nodename"), U("a")),), points),) if one.id == "node.cpu" else one.known
 
-    history = view(with_series(fall), WITHOUT_METRICS).machines
+    history = view(with_series(fall), WITHOUT_METRICS).node_history
     (chart,) = read_charts(history.charts[0], "")
     hours = [[(round(168 * place), round(share, 2)) for place, share in run] for run in chart.runs]
     assert hours == [[(0, 0.9), (1, 0.5), (2, 0.1)], [(100, 0.3)]]

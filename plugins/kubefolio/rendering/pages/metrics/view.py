@@ -51,7 +51,7 @@ class _MetricsView:
     node_source: Source
     node_resources: list[Resource]
     nodes: list[NodeRow]
-    machines: NodeHistory | None
+    node_history: NodeHistory | None
     volumes: list[VolumeRow]
     compared_volumes: int
     all_volumes: int
@@ -95,7 +95,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         node_source=load.source,
         node_resources=list(load.shares),
         nodes=load.list_rows() if any(load.shares.values()) else [],
-        machines=build_node_history(world),
+        node_history=build_node_history(world),
         volumes=volumes,
         compared_volumes=compared_volumes,
         all_volumes=len(seen(facts.volume_claims)),

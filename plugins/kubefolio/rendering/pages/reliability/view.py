@@ -21,7 +21,12 @@ from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.days import Months, draw_months, summarise_days
 from kubefolio.rendering.pages.reliability.findings import list_findings
 from kubefolio.rendering.pages.reliability.incidents import IncidentRow, list_incident_rows
-from kubefolio.rendering.pages.reliability.machines import NodeHistory, build_node_history
+from kubefolio.rendering.pages.reliability.machines import (
+    MachineTable,
+    NodeHistory,
+    build_machine_table,
+    build_node_history,
+)
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 
 NEEDS = fields_of("kubernetes", "prometheus")
@@ -55,7 +60,8 @@ class ReliabilityView:
     more: int
     """Number of earlier incidents."""
     findings: tuple[Note, ...]
-    machines: NodeHistory | None
+    machines: MachineTable
+    """A released field. The page shows `node_history`."""
     charts: tuple[OwnChart, ...]
     methods: list[Method]
     measures: str
@@ -65,6 +71,7 @@ class ReliabilityView:
     """Empty in a site without the Metrics page, whose charts and traffic are then here."""
     has_partial_outage: bool = False
     is_private: bool = False
+    node_history: NodeHistory | None = None
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -98,7 +105,7 @@ def _build_view(world: World) -> ReliabilityView:
         incidents=incidents[:MAX_INCIDENTS],
         more=len(incidents[MAX_INCIDENTS:]),
         findings=list_findings(world) if world.site.shows_audit else (),
-        machines=None if has_metrics else build_node_history(world),
+        machines=MachineTable([], {}, "") if has_metrics else build_machine_table(world),
         charts=() if has_metrics else tuple(list_charts(world)),
         methods=[_describe_method(world, objective) for objective in windows],
         measures=relative(RELIABILITY, MEASURES),
@@ -106,6 +113,7 @@ def _build_view(world: World) -> ReliabilityView:
         metrics_link=relative(RELIABILITY, METRICS) if has_metrics else "",
         has_partial_outage=any(day.outage_min > round(day.down_min) for day in all_days),
         is_private=world.site.is_private,
+        node_history=None if has_metrics else build_node_history(world),
     )
 
 
