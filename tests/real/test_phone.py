@@ -19,13 +19,14 @@ FIND_UNLABELLED = """() => {
     const headings = [...table.tHead.rows[0].cells];
     const tops = headings.filter(isShown).map((heading) => heading.getBoundingClientRect().top);
     if (new Set(tops).size > 1) flaws.add(`several lines of headings: ${table.tHead.innerText}`);
-    // The cards of results, protections and hardware have values that speak for themselves, such as "Verified".
-    if (!table.matches(".kf-amounts, .kf-ref, .kf-table, .kf-apps")) continue;
+    // The cards of results and protections have values that speak for themselves, such as "Verified".
+    if (!table.matches(".kf-amounts, .kf-ref, .kf-table, .kf-apps, .kf-plain")) continue;
     for (const cell of [...table.querySelectorAll("td")].filter(isShown)) {
       const heading = headings[cell.cellIndex];
       const [above, below] = [heading, cell].map((each) => each.getBoundingClientRect());
       const isInColumn = isShown(heading) && ["left", "right"].some((edge) => Math.abs(above[edge] - below[edge]) < 2);
       const isDefinition = cell.matches(".kf-measures :last-child");
+      if (cell.matches(".kf-plain :has([scope=rowgroup]) td:nth-child(-n + 3)")) continue; // as in "Ready" and "12 CPU"
       if (!isInColumn && !hasOwnLabel(cell, heading) && !isDefinition) flaws.add(`no label: ${heading.textContent}`);
     }
   }

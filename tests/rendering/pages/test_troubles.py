@@ -195,10 +195,10 @@ def test_the_private_site_lists_the_addresses_that_are_taken():
     facts = read_objects(objects)
     pages = show(facts)
     assert read_texts(pages["architecture"], "#addresses tbody tr") == [
-        "192.168.1.9 Service web/mail Ports 25/TCP mail",
+        "192.168.1.9 Service web/mail Ports 25/TCP Application mail",
         "192.168.1.10 Gateway edge/main Ports 443/HTTPS",
-        "192.168.1.53, fd00::53 Service web/dns Ports 53/TCP dns",
-        "No address Service web/wish Ports 80/TCP wish",
+        "192.168.1.53, fd00::53 Service web/dns Ports 53/TCP Application dns",
+        "No address Service web/wish Ports 80/TCP Application wish",
     ]
     assert read_texts(pages["applications/dns"], '[data-label="Outside address"]') == ["192.168.1.53 fd00::53"]
     assert not read_texts(show(public(facts), Site(publishes_gaps=True))["architecture"], "#addresses")
