@@ -108,7 +108,7 @@ def test_the_first_minutes_after_a_boot_are_the_highest_but_no_average_of_15(url
     story = Story("off-for-an-hour-30")
     page = show(read(url, [story.name], story.burst + 170), SITE)
     assert read_texts(page, ".kf-use td")[:2] == ["≥ 90% 20 Jun", "95% 20 Jun"]
-    assert read_texts(page, ".kf-use caption small") == ["CPU is an average of up to 15 minutes."]
+    assert read_texts(page, ".kf-use caption small")[0] == "CPU is an average of up to 15 minutes."
 
 
 def test_a_chart_that_ends_early_says_when(url):

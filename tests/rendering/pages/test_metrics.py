@@ -119,9 +119,16 @@ def test_a_node_whose_series_ended_is_in_no_total_and_keeps_its_history():
     assert read_texts(page, TOTALS) == ["2 CPU of 5 CPU", "4 GiB of 10 GiB", "40% of capacity"]
     assert read_texts(page, ".is-partial") == ["Covers only 1 of 2 nodes."] * 3
     assert read_rows(page, NODES, *USED, "All disks") == {"ash.lan": ["40%"] * 3, "elm.lan": ["not measured"] * 3}
-    words = "≥ 40% 13 Nov Last point on 20 Nov, 11:00 UTC"
-    assert read_texts(page, ".kf-use tr:-soup-contains(elm) td") == [words] * 3
+    assert read_texts(page, ".kf-use tr:-soup-contains(elm) td") == ["≥ 40% 13 Nov"] * 3
+    assert read_texts(page, ".kf-use tbody th") == ["ash.lan", "elm.lan Last point on 20 Nov, 11:00 UTC"]
     assert "What requests the most" in page
+
+
+def test_node_history_says_once_what_holds_for_all_nodes():
+    page = show(with_exporters(CLUSTER, {"Ash": 1, "elm": 1}))
+    notes = ["≥ means that the peak may have been higher.", "Last point on 20 Nov, 11:00 UTC."]
+    assert read_texts(page, ".kf-use caption small") == notes
+    assert "Last point" not in read_texts(page, ".kf-use tbody")[0]
 
 
 def test_an_application_with_a_pod_on_a_silent_node_has_a_lower_bound():

@@ -81,6 +81,16 @@ class NodeHistory:
         """Return whether the highest values of CPU are known to be averages."""
         return any(cpu.peaks for cpu, *_others in self.rows.values())
 
+    @property
+    def has_lower_bounds(self) -> bool:
+        """Return whether a peak may have been higher than the table says."""
+        return any("≥" in week.highest for weeks in self.rows.values() for week in weeks)
+
+    def find_common_end(self, *names: str) -> str:
+        """Return when these nodes' lines end, if they all end early and at the same time."""
+        ends = {week.early_end for name in names for week in self.rows[name] if week.points}
+        return ends.pop() if len(ends) == 1 else ""
+
 
 class UsageCell(NamedTuple):
     """A week of one resource of a node, with a chart of its own."""
