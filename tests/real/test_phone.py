@@ -2,6 +2,8 @@
 
 import pytest
 
+from tests.engines.mkdocs.test_plugins import build_site, write_site
+
 WIDTH = 390
 FIND_UNLABELLED = """() => {
   const isShown = (element) => {
@@ -69,6 +71,16 @@ def test_the_headings_of_a_long_table_stay_in_sight(visit):
     table.locator("tbody tr").last.evaluate("row => row.scrollIntoView()")
     assert table.bounding_box()["y"] < 0
     assert table.locator("thead").bounding_box()["y"] == pytest.approx(0, abs=1)
+
+
+def test_materials_header_does_not_cover_those_headings(tmp_path, serve_site, browser):
+    site = build_site(write_site(tmp_path, {"index.md": "# Lab\n"}, [{"kubefolio": {"look": False}}]))
+    with browser.page(width=WIDTH, height=844) as page:
+        page.goto(f"{serve_site(site).url}/metrics/")
+        table = page.locator("#applications table.is-first")
+        table.locator("tbody tr").nth(4).evaluate("row => row.scrollIntoView()")
+        header = page.locator(".md-header").bounding_box()
+        assert table.locator("thead").bounding_box()["y"] == pytest.approx(header["height"], abs=1)
 
 
 @pytest.mark.parametrize(
