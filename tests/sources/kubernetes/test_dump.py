@@ -133,6 +133,15 @@ def test_a_folder_is_a_dump_if_a_server_wrote_its_objects(tmp_path, name, write)
     assert find_source(str(tmp_path), {})[0] == expected
 
 
+@pytest.mark.parametrize("name", ["uid", "status", "published CRD"])
+def test_empty_lists_do_not_decide_what_a_folder_is(tmp_path, name):
+    expected, *objects = FOLDERS[name]
+    (tmp_path / "all.json").write_text(json.dumps(as_list(*objects)))
+    for resource in ("ingresses", "jobs"):
+        (tmp_path / f"{resource}.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": []}))
+    assert find_source(str(tmp_path), {})[0] == expected
+
+
 @pytest.mark.parametrize("name", ["uid", "status", "empty status", "published CRD"])
 def test_a_file_too_large_to_sample_is_judged_by_its_beginning(tmp_path, name):
     expected, *objects = FOLDERS[name]

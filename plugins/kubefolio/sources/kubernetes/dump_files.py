@@ -26,6 +26,7 @@ API_VERSION = re.compile(r'\bapiVersion"?:')
 FROM_SERVER = re.compile(r"""\bresourceVersion"?: *["'\d]""")
 MAY_BE_FROM_SERVER = re.compile(r'\b(uid|status)"?:')
 _VALUE_FROM_SERVER = re.compile(r"""\b(uid|phase|lastTransitionTime)"?: *["'\w]""")
+_EMPTY_LIST = re.compile(r'\bitems"?: *\[\s*\]')
 _MAX_SAMPLING_WORK = 1_000_000
 BUILD_FILES = ("kustomization.yaml", "kustomization.yml", "Chart.yaml")
 _MAX_ATTRIBUTES = 32
@@ -52,7 +53,7 @@ def is_dump(path: Path) -> bool:
 def _is_mostly_from_server(folder: Path) -> bool:
     """Return whether an API server wrote most of the manifests among the first files of a folder."""
     beginnings = {file: _read_beginning(file) for file in islice(list_files(folder), SAMPLED_FILES)}
-    manifests = [file for file, text in beginnings.items() if API_VERSION.search(text)]
+    manifests = [file for file, text in beginnings.items() if _tells_its_origin(text)]
     half = len(manifests) / 2
     versioned = [file for file in manifests if FROM_SERVER.search(beginnings[file])]
     if len(versioned) > half:
@@ -68,6 +69,16 @@ def _is_mostly_from_server(folder: Path) -> bool:
     if len(live) == half:  # in a tie, a Node that an API server wrote makes it a dump
         return any(_has_live_node(_try_reading(file, allowance)) for file in live)
     return len(live) > half
+
+
+def _tells_its_origin(text: str) -> bool:
+    """Return whether a file is a manifest, other than an empty list without a sign of a server.
+
+    A dump with a file for each kind has more empty lists than others.
+    """
+    if _EMPTY_LIST.search(text) and "name" not in text:
+        return bool(FROM_SERVER.search(text))
+    return bool(API_VERSION.search(text))
 
 
 class _Sample(NamedTuple):
