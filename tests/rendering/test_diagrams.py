@@ -36,7 +36,7 @@ def read(world, view="ways", names=()):
 
 
 def test_the_overview_shows_each_way_in(example):
-    title, internet, _host_ports, network = read(example)
+    title, internet, network, _host_ports = read(example)
     assert title.endswith("applications on 3 nodes")
     assert internet == "The internet → cloudflared → external gateway → ai-chat, authentik, forgejo, podinfo, portfolio"
     assert network.startswith("Private network → internal gateway → argo-cd, freshrss, ")
@@ -122,12 +122,32 @@ def test_the_stack_has_the_way_in_the_layers_and_the_nodes(example):
         "The internet",
         "Cloudflare Tunnel cloudflared",
         "Istio 1.30 external gateway",
-        "5 applications plus 1 gateway",
+        "6 applications 1 is a gateway",
     ]
     assert layers["Network"] == ["Istio 1.30 Ambient service mesh", "Cilium 1.20 Pod network"]
     assert layers[base] == ["Control plane 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB", "Worker 12 CPU, 31 GiB"]
     assert figure.find("a", string="Prometheus 3.9")["href"] == "../../applications/kube-prometheus-stack/"
     assert read_layers(draw_stack(example.facts, "es"))["Red"][1] == "Cilium 1.20 Red de los pods"
+
+
+def test_the_stack_counts_every_application_as_the_map_does(example):
+    ways_in = read_layers(draw_stack(example.facts))["Way in"]
+    assert ways_in[-3:] == ["10 applications 1 is reached another way", "Inside only", "19 applications"]
+
+
+def test_an_application_behind_two_ways_in_has_a_note_the_second_time(example):
+    figure = BeautifulSoup(write_html(draw_diagram(example), example, ""), "html.parser")
+    assert read_layers(figure)["Way in"][-3:] == [
+        "cilium",
+        "home-assistant also above",
+        "kube-prometheus-stack also above",
+    ]
+
+
+@pytest.mark.parametrize(("count", "last"), [(6, "shop5"), (7, "2 more")])
+def test_a_name_is_shown_rather_than_one_more(count, last):
+    facts = cluster(node("a"), *(served(f"shop{number}", "a") for number in range(count)))
+    assert [name.text for name in draw_stack(facts).select(".is-boxes .kf-piece b")][5:] == [last]
 
 
 def test_a_readme_has_the_boxes_of_the_stack_without_versions(example):
@@ -166,7 +186,7 @@ def test_a_stack_without_known_software_has_its_applications():
 def test_a_hidden_application_counts_behind_its_way_in(example):
     hidden = Choice(hide=(redactor(example.facts).names.alias_of("forgejo"),))
     layers = read_layers(draw_stack(public(example.facts, names=hidden)))
-    assert layers["Way in"][3] == "5 applications plus 1 gateway"
+    assert layers["Way in"][3] == "6 applications 1 is a gateway"
 
 
 def test_software_that_runs_in_two_releases_has_no_version():
@@ -185,10 +205,11 @@ def test_what_the_stack_could_not_read_is_dashed(example, field, words):
     assert not draw_stack(example.facts).select(".is-unknown")
 
 
-def test_a_way_in_has_at_least_its_applications_if_some_workloads_were_not_read(example):
+def test_the_stack_says_at_least_once_if_some_workloads_were_not_read(example):
     refused = Reading(Missing("not allowed", "forbidden"), example.facts.daemon_sets.origin)
     figure = draw_stack(msgspec.structs.replace(example.facts, daemon_sets=refused))
-    assert read_layers(figure)["Way in"][3] == "At least 5 applications plus 1 gateway"
+    assert figure.figcaption.text.strip().startswith("At least ")
+    assert figure.text.count("At least") == 1
 
 
 def test_a_box_does_not_repeat_its_product():

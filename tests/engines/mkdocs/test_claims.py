@@ -151,5 +151,5 @@ def test_missing_ledger_stops_the_build(tmp_path: Path, caplog: pytest.LogCaptur
 @pytest.mark.slow
 def test_evidence_page_without_claims_says_so(tmp_path: Path) -> None:
     site = build_site(write_site(tmp_path, {}, PLUGINS))
-    assert "No page shows a measured number yet" in (site / "evidence/index.html").read_text("utf-8")
+    assert "No number on this site links here yet" in (site / "evidence/index.html").read_text("utf-8")
     assert json.loads((site / "evidence.json").read_text("utf-8"))["claims"] == []

@@ -45,7 +45,7 @@ def write_cluster(folder, seed, shape=None):
 
 def configure(folder, options):
     (folder / "docs").mkdir()
-    (folder / "docs/index.md").write_text("# Lab\n")
+    (folder / "docs/index.md").write_text('# Lab\n\n{{ portfolio("diagram", view="stack") }}\n')
     plugins = [{"kubefolio": options}, "macros", "kubefolio/gate"]
     config = {"site_name": "Lab", "theme": {"name": "material", "font": False}, "plugins": plugins}
     (folder / "mkdocs.yml").write_text(json.dumps(config))
@@ -108,6 +108,15 @@ def check_map(page):
     return total
 
 
+def check_stack(page, total):
+    """Assert that the stack's numbers add up, without those that it says are also somewhere else."""
+    ends = page.select(".is-stack .kf-chain > li:last-child")
+    counted = sum(numbers(words(end.b))[0] for end in ends)
+    notes = [words(note) for end in ends for note in end.select("small")]
+    repeated = sum(numbers(note)[0] for note in notes if " also " in note)
+    assert counted - repeated == total
+
+
 def check_try(folder, source, page):
     """Assert that `try` prints the heading and the zones of a map."""
     with running(folder, "try", source) as (said, _home):
@@ -122,8 +131,11 @@ def test_each_zone_counts_its_list_and_the_zones_add_up(site):
 
 
 def test_try_prints_the_map(site):
-    run(site.parent, "snapshot", "--private", str(site.parent / "private.json"))
-    check_try(site.parent, "private.json", read(site, "architecture"))
+    check_try(site.parent, "./dump", read(site, "architecture"))
+
+
+def test_the_stack_counts_each_application_once(site):
+    check_stack(read(site, "."), read_total(site))
 
 
 def test_the_map_and_the_list_count_each_application_by_its_health_once(site):
@@ -188,9 +200,23 @@ def test_a_map_from_git_alone_adds_up_and_try_prints_it(ways_in, applications, t
     repositories.write_repository(tmp_path / "repository", repositories.name_gateways(ways_in), applications)
     configure(tmp_path, {"sources": {"gitops": "repository"}, "only": ["architecture", "applications"]})
     run(tmp_path, "build", "--no-strict", "--private")
-    page = read(next(tmp_path.glob("*/architecture")).parent, "architecture")
+    site = next(tmp_path.glob("*/architecture")).parent
+    page = read(site, "architecture")
     assert check_map(page) >= applications
     check_try(tmp_path, "./repository", page)
+    check_stack(read(site, "."), check_map(page))
+
+
+def test_the_list_from_git_alone_says_no_route_found_where_the_map_does(tmp_path):
+    gateways = repositories.name_gateways(1)
+    repositories.write_repository(tmp_path / "repository", gateways, 12)
+    exposure = {zone: [f"gateway/edge/{name}" for name in gateways[zone]] for zone in ("internet", "network")}
+    configure(tmp_path, {"sources": {"gitops": "repository"}, "exposure": exposure})
+    run(tmp_path, "build", "--no-strict")
+    zones = {name: count for _, count, name in read_zones(read(tmp_path / "site", "architecture"))}
+    listed = words(read(tmp_path / "site", "applications").select_one(".kf-apps"))
+    assert listed.count("No route found") == zones["No route found"]
+    assert listed.count("Not known") == zones["Other addresses"]
 
 
 def test_the_maps_of_several_clusters_add_up_to_the_overview(tmp_path):

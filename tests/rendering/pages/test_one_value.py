@@ -150,13 +150,16 @@ def test_a_zone_has_as_many_applications_on_the_map_as_in_the_list_and_the_measu
 
 
 @seeded
-def test_the_numbers_of_a_way_in_add_up_to_its_zone_on_the_map(seed):
+def test_the_numbers_of_the_stack_are_those_of_the_maps_zones(seed):
     world, _ = build(seed)
     ends = [chain[-1] for chain in draw_diagram(world, "stack").chains if len(chain) > 1]
     assert ends
+    counted = []
     for box in ends:
-        signed = [int(re.search(r"\d+", line)[0]) * (-1 if " also " in line else 1) for line in box.lines]
-        assert sum(signed) == count_on_map(seed)[box.style]
+        count, *notes = box.lines
+        repeated = sum(int(note.split()[0]) for note in notes if " also " in note)
+        counted.append(int(count.split()[0]) - repeated)
+    assert list(filter(None, counted)) == list(filter(None, count_on_map(seed).values()))
 
 
 @seeded

@@ -16,16 +16,16 @@ from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import is_telemetry
-from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.platform import platform
 from kubefolio.model.stack import KUBERNETES
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.icons import find_slug
+from kubefolio.rendering.diagram.counts import count_behind
 from kubefolio.rendering.diagram.software import find_software, list_platform
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.diagram.ways import draw_paths, group_by_path
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
-from kubefolio.rendering.pages.exposure import format_applications, has_route_or_address, place_applications
+from kubefolio.rendering.pages.exposure import format_applications
 from kubefolio.rendering.pages.parts import describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
 
@@ -67,8 +67,10 @@ def _fit(draw: Callable[[int], Diagram]) -> Diagram:
 
 def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram:
     diagram = Diagram(_count_cluster(world))
+    above: set[Target] = set()
     for way_in, reached in draw_paths(world, running, group_by_path(need(world.applications)), detail):
-        diagram.add(*way_in, replace(_box_some(reached, way_in[0].style), identity=tuple(way_in)))
+        diagram.add(*way_in, replace(_box_some(reached, way_in[0].style, above), identity=tuple(way_in)))
+        above.update(reached)
     if not diagram.chains:
         diagram.add(Box((tr("No route or port was found"), str(_box_some(need(world.applications)))), "unknown"))
     return diagram
@@ -88,9 +90,8 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     diagram = Diagram(_count_cluster(world), is_stack=True)
     paths = group_by_path(need(world.all_applications))  # hidden ones count, as on the map
     main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
-    for way_in, reached in draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK):
-        zone = way_in[0].style
-        diagram.add(*way_in, Box(tuple(_describe_reached(world, set(reached), zone)), zone, identity=tuple(way_in)))
+    for chain in count_behind(world, list(draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK))):
+        diagram.add(*chain)
     if world.has_cluster and missing_routes(world.facts):
         diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
     for box in list_platform(running, diagram.boxes):
@@ -100,25 +101,6 @@ def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
     if world.has_cluster:
         add_base(diagram, world)
     return diagram
-
-
-def _describe_reached(world: World, reached: set[Application], zone: str) -> Iterator[str]:
-    """Yield the number of applications behind a way in, and the difference to the map's number for its zone."""
-    yield format_applications(len(reached), is_partial=world.may_have_more)
-    places = place_applications(need(world.all_applications), has_cluster=world.has_cluster)
-    in_zone = {member for name, place in places.items() if name == zone for member in place.members}
-    elsewhere = Counter(application.zone for application in reached - in_zone)
-    if elsewhere["internet"]:
-        yield tr("{count} also on the internet", count=elsewhere["internet"])
-    if elsewhere["unknown"]:
-        yield tr("{count} also with unknown exposure", count=elsewhere["unknown"])
-    others = list(filter(has_route_or_address, in_zone - reached))
-    if others and all(is_only_entrance(application.ways) for application in others):
-        yield trn("plus {count} gateway", "plus {count} gateways", len(others))
-    elif others:
-        yield trn("plus {count} reached another way", "plus {count} reached in other ways", len(others))
-    if without_route := len(in_zone - reached) - len(others):
-        yield tr("plus {count} with no known route", count=without_route)
 
 
 def add_base(diagram: Diagram, world: World) -> None:
@@ -237,16 +219,25 @@ def _box_one(target: Target, name: str, style: str) -> Box:
     return Box((name,), style, identity=target)
 
 
-def _box_some(targets: Iterable[Target], style: str = "") -> Box:
-    """Return one box that names a few, and counts the others."""
+def _box_some(targets: Iterable[Target], style: str = "", above: Collection[Target] = ()) -> Box:
+    """Return one box that names a few, and counts the others. Those that a row `above` has too get a note."""
     distinct = dict.fromkeys(targets)
     by_name = {target.short_name: target for target in distinct if if_public(target.short_name)}
-    names = sorted(by_name)[:_MAX_NAMES]
+    names = sorted(by_name)
+    if len(distinct) > _MAX_NAMES + 1:  # "1 more" takes the room of the name that it stands for
+        names = names[:_MAX_NAMES]
+    named = [by_name[name] for name in names]
+    others = [target for target in distinct if target not in named]
+    repeated = sum(target in above for target in others)
+    notes = (tr("{count} also counted above", count=repeated),) if repeated else ()
     if not names:
-        return Box((trn("{count} application", "{count} applications", len(distinct)),), style)
+        return Box((format_applications(len(distinct)), *notes), style)
     text = ", ".join(names)
-    members = [_box_one(by_name[name], name, style) for name in names]
-    if others := len(distinct) - len(names):
-        text = tr("{names} and {count} more", names=text, count=others)
-        members.append(Box((format_more(others),), style))
+    members = []
+    for target in named:
+        box = _box_one(target, target.short_name, style)
+        members.append(replace(box, lines=(*box.lines, tr("also above"))) if target in above else box)
+    if others:
+        text = tr("{names} and {count} more", names=text, count=len(others))
+        members.append(Box((format_more(len(others)), *notes), style))
     return Box((text,), style, members=tuple(members))

@@ -80,7 +80,7 @@ def _index_ways(application: Application) -> dict[Path, list[Hop]]:
 
 
 def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path, list[Application]]:
-    """Return the busiest paths, and one for the others of each zone; the most open first."""
+    """Return the busiest paths, and one for the others of each zone; the most open first, and ports after proxies."""
     busiest = sorted(paths, key=lambda path: (-len(paths[path]), path))
     others = Counter(path.zone for path in busiest[detail:])
     merged = defaultdict[Path, list[Application]](list)
@@ -88,7 +88,7 @@ def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path
         is_shown = position < detail or others[path.zone] == 1
         shared = Path(path.zone, "", tr("{count} other entrances", count=others[path.zone]))
         merged[path if is_shown else shared] += paths[path]
-    return dict(sorted(merged.items(), key=lambda entry: (ZONES.index(entry[0].zone), entry[0])))
+    return dict(sorted(merged.items(), key=lambda entry: (ZONES.index(entry[0].zone), entry[0].is_port, entry[0])))
 
 
 def _describe_way(way: Way, application: Application) -> Path:

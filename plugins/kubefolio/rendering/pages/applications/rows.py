@@ -22,7 +22,7 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.applications.record import TRAITS, find_record
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import name_zone
+from kubefolio.rendering.pages.exposure import has_route_or_address, name_zone
 from kubefolio.rendering.pages.parts import format_size, name_first, name_namespace
 from kubefolio.rendering.pages.search_terms import list_image_names
 
@@ -100,7 +100,6 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
     cores = None if isinstance(record.cpu_cores, Missing) else record.cpu_cores
     memory = (record.memory_requested_bytes or None) if world.lists_requests else record.memory_bytes
     memory_bytes = None if isinstance(memory, Missing) else memory
-    shows_zone = world.has_cluster or record.exposure != "unknown"
     state = "noted" if list_known(record.remarks) else condition.tone
     return Row(
         name=application.short_name,
@@ -112,7 +111,7 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
         version=record.version,
         git=_describe_git(condition),
         chart=", ".join(record.charts),
-        zone=name_zone(world.site, application.zone) if shows_zone else "",
+        zone=_describe_zone(world, application),
         namespace=world.site.labels.of_namespace(name_namespace(application)),
         team=record.team,
         team_link=relative(page, team_page(record.team)) if record.team else "",
@@ -145,6 +144,13 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
 def list_known(values: tuple[str, ...] | Missing) -> tuple[str, ...]:
     """Return a list of a record; empty if it's withheld."""
     return () if isinstance(values, Missing) else values
+
+
+def _describe_zone(world: World, application: Application) -> str:
+    """Return who can reach an application. Git alone can't rule out a route, so the map's words say what was found."""
+    if not world.has_cluster and application.zone == "unknown" and not has_route_or_address(application):
+        return tr("No route found")
+    return name_zone(world.site, application.zone)
 
 
 def _describe_git(condition: Condition) -> State:
@@ -182,17 +188,21 @@ def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
             continue
         if key in _WITH_SEVERAL:
             values = {value for several in values for value in several.split()}
-        if options := _name_options(site, key, values):
+        if options := _name_zones(rows) if key == "zone" else _name_options(site, key, values):
             yield Filter(key, title, options)
     if nodes := {node for row in rows for node in row.nodes}:
         yield Filter("node", tr("Node"), {node: node for node in sorted(nodes)})
 
 
+def _name_zones(rows: Collection[Row]) -> dict[str, str]:
+    """Return the label of each zone that the rows have, in the words of their cells."""
+    words = {zone: {row.zone for row in rows if row.keys["zone"] == zone} for zone in ZONES}
+    return {zone: " / ".join(sorted(words[zone])) for zone in ZONES if words[zone]}
+
+
 def _name_options(site: Site, key: str, values: Collection[str]) -> dict[str, str]:
     """Return the label of each value of a filter: our own words in their fixed order, or else sorted names."""
     words: dict[str, Mapping[str, str]] = {"state": STATES, "has": TRAITS, "git": GIT}
-    if key == "zone":
-        words[key] = {zone: name_zone(site, zone) for zone in ZONES}
     if key in words:
         return {value: tr(word) for value, word in words[key].items() if value in values}
     if key == "namespace":  # left as an alias, a private one would get the label of an application of that name

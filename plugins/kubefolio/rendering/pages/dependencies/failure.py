@@ -133,8 +133,8 @@ def _describe_scope(running: int, total: int) -> str:
     if running == total:
         return ""
     return trn(
-        "It covers {running} of the {total} applications: the other one has no ready pod, or only runs jobs.",
-        "It covers {running} of the {total} applications: the other {count} have no ready pod, or only run jobs.",
+        "It covers {running} of the {total} applications: the other one has no ready pod here, or only runs jobs.",
+        "It covers {running} of the {total} applications: the other {count} have no ready pod here, or only run jobs.",
         total - running,
         running=running,
         total=total,
