@@ -1,5 +1,5 @@
 /* A PDF of the CV links to the published site, also if it's printed from a preview or from a folder.
-   On the private site, an address may name something private. There, a PDF only links to the page of evidence. */
+   On the private site, an address may name something private. There, a PDF's only link into the site is to the evidence. */
 (() => {
   const written = new Map();
   addEventListener("beforeprint", () => {
