@@ -139,8 +139,8 @@ def test_an_application_behind_two_ways_in_has_a_note_the_second_time(example):
     figure = BeautifulSoup(write_html(draw_diagram(example), example, ""), "html.parser")
     assert read_layers(figure)["Way in"][-3:] == [
         "cilium",
-        "home-assistant also above",
-        "kube-prometheus-stack also above",
+        "home-assistant counted twice",
+        "kube-prometheus-stack counted twice",
     ]
 
 

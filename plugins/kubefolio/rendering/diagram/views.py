@@ -229,14 +229,14 @@ def _box_some(targets: Iterable[Target], style: str = "", above: Collection[Targ
     named = [by_name[name] for name in names]
     others = [target for target in distinct if target not in named]
     repeated = sum(target in above for target in others)
-    notes = (tr("{count} also counted above", count=repeated),) if repeated else ()
+    notes = (tr("{count} counted twice", count=repeated),) if repeated else ()
     if not names:
         return Box((format_applications(len(distinct)), *notes), style)
     text = ", ".join(names)
     members = []
     for target in named:
         box = _box_one(target, target.short_name, style)
-        members.append(replace(box, lines=(*box.lines, tr("also above"))) if target in above else box)
+        members.append(replace(box, lines=(*box.lines, tr("counted twice"))) if target in above else box)
     if others:
         text = tr("{names} and {count} more", names=text, count=len(others))
         members.append(Box((format_more(len(others)), *notes), style))
