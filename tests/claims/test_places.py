@@ -1,6 +1,7 @@
 """Claims, targets and rows of results take the same measures and expectations."""
 
 import json
+import re
 from dataclasses import replace
 from html import unescape
 
@@ -11,6 +12,7 @@ from msgspec import structs
 from benchmarks.facts import NOW, read_objects
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.claims.results import parse_results
+from kubefolio.claims.totals import explain_no_total
 from kubefolio.core.errors import KubefolioError
 from kubefolio.facts.base import Missing, Origin, Partial
 from kubefolio.facts.snapshot import encode_snapshot
@@ -134,12 +136,12 @@ def test_an_old_total_fails_no_claim():
     [
         ("nodes.ready/nodes.totl", "all", "unknown measure 'nodes.totl'. Did you mean 'nodes.total'?"),
         ("nodes.redy/nodes.total", "all", "unknown measure 'nodes.redy'. Did you mean 'nodes.ready'?"),
-        (NODES, ">= 95 %", f"as {NODES} and the expected value as 'all'"),
+        (NODES, ">= 95 %", "all of the total, write 'all'"),
         ("storage.backed_up", "100%", f"as {BACKUPS} and the expected value as 'all'"),
         ("nodes.ready", "== nodes.total", f"as {NODES} and the expected value as 'all'"),
-        (NODES, "3 of 3", f"as {NODES} and the expected value as 'all'"),
+        (NODES, "3 of 3", "all of the total, write 'all'"),
         ("nodes.ready", "3/3", f"as {NODES} and the expected value as 'all'"),
-        (NODES, "all nodes", f"as {NODES} and the expected value as 'all'"),
+        (NODES, "all nodes", "all of the total, write 'all'"),
         ("storage.backed_up", "every volume", f"as {BACKUPS} and the expected value as 'all'"),
         ("gitops.owned", "100%", "as gitops.share and the expected value as 'all'"),
     ],
@@ -168,7 +170,7 @@ def test_all_needs_a_total(place, measure, advice):
         ("nodes.ready/nodes.workers", f"Write the measure as {NODES}"),
         ("nodes.ready/memory.capacity", f"Write the measure as {NODES}"),
         ("nodes.total/nodes.ready", f"Write the part first: {NODES}"),
-        ("nodes.total/nodes.total", "It has no total"),
+        ("nodes.total/nodes.total", "Its parts are nodes.ready"),
         ("gitops.owned/workloads.total", "gitops.share"),
         ("home/nodes.ready/lab/nodes.total", f"Write the measure as home/{NODES}"),
     ],
@@ -185,7 +187,7 @@ def test_another_total_is_refused_or_leaves_a_target_without_a_verdict(measure, 
 
 def test_the_advised_total_of_each_measure_is_accepted():
     pairs = [pair for name in MEASURED if (pair := name_with_total(name))]
-    assert len(pairs) > 30
+    assert len(pairs) > 25
     for pair in (*pairs, "applications.healthy/applications.total", "storage.backed_up/storage.claims"):
         assert not judge(as_target, pair, "all").claim.remark
 
@@ -345,3 +347,15 @@ def test_a_link_to_two_measures_says_what_to_write(name):
     html = f'<a href="measure:{name}">3 of 3</a>'
     with pytest.raises(KubefolioError, match=r"two links, as in .*measure:nodes.ready\) of .*measure:nodes.total\)"):
         replace_mentions(html, lambda mention: find(MEASURED, mention.name, "measure", "").text)
+
+
+def test_all_of_a_total_is_not_led_to_a_pair_that_says_something_else():
+    advice = explain_no_total(MEASURED["storage.volumes"].measure)
+    assert advice.endswith("PART/storage.volumes, where PART is one of storage.backed_up, storage.off_cluster")
+
+
+@pytest.mark.slow
+def test_check_says_why_a_target_has_no_verdict(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure(portfolio={"targets": [{"measure": "probes.availability.30d", "target": "99 %"}]})
+    assert re.search(r"- Targets +0 met, 1 without a verdict.*No verdict: \w", site.succeed("check"), re.DOTALL)

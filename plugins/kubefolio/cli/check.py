@@ -201,11 +201,13 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
 
 
 def _describe_targets(verdicts: Collection[Verdict]) -> Iterator[Finding]:
-    """Yield how many targets are met, and what to write for each that can have no verdict."""
+    """Yield how many targets are met, and the reason for each that has no verdict."""
     yield from _count_met(verdicts, "Targets")
     for verdict in verdicts:
         if verdict.claim.remark:
             yield _describe(verdict, "warning", f"No verdict: {verdict.claim.remark}.")
+        elif verdict.outcome == "cannot-tell":
+            yield _describe(verdict, "skipped", f"No verdict: {verdict.reason}.")
 
 
 def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
@@ -231,7 +233,7 @@ def _count_met(verdicts: Collection[Verdict], topic: str) -> Iterator[Finding]:
         counts.append(f"{missed} missed")
     if undecided := len(verdicts) - met - missed:
         counts.append(f"{undecided} without a verdict")
-    yield Finding("skipped" if missed else "ok", ", ".join(counts), topic)
+    yield Finding("skipped" if missed or not met else "ok", ", ".join(counts), topic)
 
 
 def _find_unknown_references(claims: Collection[str], site: OwnSite) -> Iterator[Finding]:

@@ -96,13 +96,21 @@ def is_part_of(part_name: str, total_name: str) -> bool:
 
 
 def name_with_total(part_name: str) -> str:
-    """Return what to name to expect `all` of a built-in part, usually `part/total`; empty if it's a part of nothing."""
+    """Return what to name to expect `all` of a built-in part, usually `part/total`; empty if that isn't clear."""
     part = parse_measure_name(part_name)
     if part.id in _SHARES:
         return str(part._replace(id=_SHARES[part.id]))
     if part.id not in _TOTALS or part.application:  # no total is measured for one application
         return ""
+    if any(totals[0] == part.id for totals in _TOTALS.values()):  # "all volumes" may as well mean one of its parts
+        return ""
     return f"{part_name}/{_TOTALS[part.id][0]}"
+
+
+def list_parts(total_name: str) -> list[str]:
+    """Return the IDs of the built-in measures that are a part of this one."""
+    total = parse_measure_name(total_name)
+    return [] if total.application else [part for part, totals in _TOTALS.items() if total.id in totals]
 
 
 def explain_unknown_in_page(name: str, measured: Collection[str]) -> str:
