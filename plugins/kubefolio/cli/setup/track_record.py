@@ -17,7 +17,7 @@ from kubefolio.sources.gitops.files.timeline import Timeline, read_timeline
 
 _SHORTEST = timedelta(days=181)
 """Six months."""
-_STACK = '{{ portfolio("diagram", view="stack") }}\n'
+_DIAGRAM = '{{ portfolio("diagram", view="ways") }}\n'
 _BLOCK = '{{ portfolio("track_record") }}\n'
 _NEXT_OPTION = "      # Who you are."
 
@@ -25,7 +25,7 @@ _NEXT_OPTION = "      # Who you are."
 def offer_track_record(files: dict[str, str], url: str, owner: str, *, asks: bool) -> dict[str, str]:
     """Return a new site's files with the block, or say why not: it takes six months of the owner's commits."""
     source = GitopsSettings(url=url)
-    with_block = files | {PROJECT: files[PROJECT].replace(_STACK, f"{_STACK}\n{_BLOCK}", 1)}
+    with_block = files | {PROJECT: files[PROJECT].replace(_DIAGRAM, f"{_DIAGRAM}\n{_BLOCK}", 1)}
     if not (asks or url.startswith("file:") or checkout.locate_store(source, cache_folder()).exists()):
         return with_block  # only a yes or a build contacts its server, and the block is true at any age
     timeline = _read(source, owner)
