@@ -156,7 +156,7 @@ def test_node_peaks_match_promtool(name: str, built: Built) -> None:
         step = "--step=300s"
     for one in promtool(built, query.promql, start, end, step):
         ((*_, cells),) = [built.cells("metrics/index.md", one["metric"]["nodename"])]
-        percent = float(re.search(r"Highest (?:point |≥\s)?([\d.]+)%, on ", cells[column])[1])
+        percent = float(re.search(r"([\d.]+)%", cells[column])[1])
         assert percent == round(100 * max(float(value) for _, value in one["values"]), 1)
 
 
