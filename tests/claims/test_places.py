@@ -19,7 +19,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.base import STAND_IN, Bounds
 from kubefolio.measures.fleet import measure_fleet
-from kubefolio.measures.part_and_total import name_with_total, split_total
+from kubefolio.measures.part_and_total import is_part_of, list_pairs, name_with_total, split_total
 from kubefolio.rendering.markdown_extension import find
 from kubefolio.rendering.mentions import replace_mentions
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
@@ -170,7 +170,7 @@ def test_all_needs_a_total(place, measure, advice):
         ("nodes.ready/nodes.workers", f"Write the measure as {NODES}"),
         ("nodes.ready/memory.capacity", f"Write the measure as {NODES}"),
         ("nodes.total/nodes.ready", f"Write the part first: {NODES}"),
-        ("nodes.total/nodes.total", "Its parts are nodes.ready"),
+        ("nodes.total/nodes.total", "It has no total"),
         ("gitops.owned/workloads.total", "gitops.share"),
         ("home/nodes.ready/lab/nodes.total", f"Write the measure as home/{NODES}"),
     ],
@@ -187,7 +187,7 @@ def test_another_total_is_refused_or_leaves_a_target_without_a_verdict(measure, 
 
 def test_the_advised_total_of_each_measure_is_accepted():
     pairs = [pair for name in MEASURED if (pair := name_with_total(name))]
-    assert len(pairs) > 25
+    assert len(pairs) > 30
     for pair in (*pairs, "applications.healthy/applications.total", "storage.backed_up/storage.claims"):
         assert not judge(as_target, pair, "all").claim.remark
 
@@ -349,9 +349,13 @@ def test_a_link_to_two_measures_says_what_to_write(name):
         replace_mentions(html, lambda mention: find(MEASURED, mention.name, "measure", "").text)
 
 
-def test_all_of_a_total_is_not_led_to_a_pair_that_says_something_else():
-    advice = explain_no_total(MEASURED["storage.volumes"].measure)
-    assert advice.endswith("PART/storage.volumes, where PART is one of storage.backed_up, storage.off_cluster")
+@pytest.mark.parametrize("cluster", ["", "home/"])
+def test_all_of_a_total_is_offered_its_parts_first(cluster):
+    pairs = list_pairs(f"{cluster}storage.volumes")
+    expected = [BACKUPS, "storage.off_cluster/storage.volumes", "storage.volumes/storage.claims"]
+    assert pairs == [f"{cluster}{pair}" for pair in expected]
+    assert [pair for pair in pairs if not is_part_of(*split_total(pair))] == []
+    assert f"as {BACKUPS} or " in explain_no_total(MEASURED["storage.volumes"].measure)
 
 
 @pytest.mark.slow

@@ -15,7 +15,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.measures import Measure, Measurement
 from kubefolio.measures.base import Bounds
 from kubefolio.measures.days import find_range
-from kubefolio.measures.part_and_total import is_built_in, is_part_of, list_parts, name_with_total, split_total
+from kubefolio.measures.part_and_total import is_built_in, is_part_of, list_pairs, name_with_total, split_total
 
 _INEXACT = Missing("its total isn't known exactly", "undecidable")
 NOT_ITS_TOTAL = Message("it isn't a part of its total")
@@ -26,7 +26,7 @@ def advise_all(name: str) -> str:
     _, total = split_total(name)
     if total:
         return "To expect all of the total, write 'all'"
-    pair = name_with_total(name)
+    pair = " or ".join(list_pairs(name))
     return f"To expect all, write the measure as {pair} and the expected value as 'all'" if pair else ""
 
 
@@ -34,10 +34,8 @@ def explain_no_total(part: Measure) -> str:
     """Return what to write if a claim expects `all`, but names no total."""
     if not is_built_in(part):
         return f"'all' needs a total. Write it after the measure, as in {part.id}/TOTAL"
-    if pair := name_with_total(part.id):
-        return f"'all' needs a total. Write the measure as {pair}"
-    if parts := list_parts(part.id):
-        return f"'all' needs a total and its part. Write PART/{part.id}, where PART is one of {', '.join(parts)}"
+    if pairs := list_pairs(part.id):
+        return f"'all' needs a total. Write the measure as {' or '.join(pairs)}"
     return f"'all' needs a total, and '{part.id}' has none. Write a number, or a pair like nodes.ready/nodes.total"
 
 
@@ -66,8 +64,6 @@ def _advise_pair(part: str, total: str) -> str:
         return f"Write the part first: {total}/{part}"
     if pair := name_with_total(part):
         return f"Write the measure as {pair}"
-    if parts := list_parts(total):
-        return f"Its parts are {', '.join(parts)}"
     return "It has no total of its own, so name it alone and expect a number"
 
 

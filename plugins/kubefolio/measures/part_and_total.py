@@ -96,21 +96,23 @@ def is_part_of(part_name: str, total_name: str) -> bool:
 
 
 def name_with_total(part_name: str) -> str:
-    """Return what to name to expect `all` of a built-in part, usually `part/total`; empty if that isn't clear."""
+    """Return what to name to expect `all` of a built-in part, usually `part/total`; empty if it's a part of nothing."""
     part = parse_measure_name(part_name)
     if part.id in _SHARES:
         return str(part._replace(id=_SHARES[part.id]))
     if part.id not in _TOTALS or part.application:  # no total is measured for one application
         return ""
-    if any(totals[0] == part.id for totals in _TOTALS.values()):  # "all volumes" may as well mean one of its parts
-        return ""
     return f"{part_name}/{_TOTALS[part.id][0]}"
 
 
-def list_parts(total_name: str) -> list[str]:
-    """Return the IDs of the built-in measures that are a part of this one."""
-    total = parse_measure_name(total_name)
-    return [] if total.application else [part for part, totals in _TOTALS.items() if total.id in totals]
+def list_pairs(name: str) -> list[str]:
+    """Return the pairs that `all` of a built-in measure may mean: with its parts, then with its own total."""
+    measure = parse_measure_name(name)
+    is_total = not measure.application and any(totals[0] == measure.id for totals in _TOTALS.values())
+    parts = [part for part, totals in _TOTALS.items() if is_total and measure.id in totals]
+    pairs = [f"{measure._replace(id=part)}/{measure.id}" for part in parts]
+    own = name_with_total(name)
+    return [*pairs, own] if own else pairs
 
 
 def explain_unknown_in_page(name: str, measured: Collection[str]) -> str:
