@@ -26,8 +26,9 @@ def advise_all(name: str) -> str:
     _, total = split_total(name)
     if total:
         return "To expect all of the total, write 'all'"
-    pair = " or ".join(list_pairs(name))
-    return f"To expect all, write the measure as {pair} and the expected value as 'all'" if pair else ""
+    if not name_with_total(name):
+        return ""
+    return f"To expect all, write the measure as {' or '.join(list_pairs(name))} and the expected value as 'all'"
 
 
 def explain_no_total(part: Measure) -> str:
