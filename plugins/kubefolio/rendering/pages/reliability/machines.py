@@ -54,7 +54,7 @@ USES = (
 )
 
 
-class NodeWeek(NamedTuple):
+class _NodeWeek(NamedTuple):
     """A week of one resource of a node."""
 
     points: Sequence[Point]
@@ -71,7 +71,7 @@ class NodeHistory:
 
     titles: list[str]
     charts: list[Markup]
-    rows: dict[str, list[NodeWeek]]
+    rows: dict[str, list[_NodeWeek]]
     """By the name of the node, in the order of the lines."""
     note: str
     """Says so if only some nodes have a row."""
@@ -140,7 +140,7 @@ def build_node_history(world: World) -> NodeHistory | None:
             "The {count} fullest of {whole}. The median is {share}.", count=FULLEST, whole=len(peaks), share=share
         )
     window = world.find_week(HOUR_S)
-    rows: dict[str, list[NodeWeek]] = {name: [] for name in names}
+    rows: dict[str, list[_NodeWeek]] = {name: [] for name in names}
     charts = []
     for resource, column, highest in zip(USES, columns, between, strict=True):
         lines = {name: crop(column.get(name, ()), window) for name in names}
@@ -161,17 +161,17 @@ def _read_peaks(world: World, query: str) -> dict[str, tuple[Point, ...]]:
     return index_by_node(world.facts, answer_beside(world.facts, world.site.catalogue, f"{query}_peak", query))
 
 
-def _describe_week(resource: Resource, points: Sequence[Point], between: Sequence[Point], window: Window) -> NodeWeek:
+def _describe_week(resource: Resource, points: Sequence[Point], between: Sequence[Point], window: Window) -> _NodeWeek:
     if not points:
-        return NodeWeek((), None, "")
+        return _NodeWeek((), None, "")
     minutes = 15 if resource.query == "node.cpu" else 0
     peaks = Peaks(between, average_minutes=minutes) if between else None
     peak, may_be_higher = find_peak(max(points, key=lambda point: point.value), peaks)
     highest = qualify(format_amount(peak.value, "ratio"), is_partial=may_be_higher)
-    return NodeWeek(points, peaks, highest, format_day(peak.at, window.end), describe_early_end(points, window))
+    return _NodeWeek(points, peaks, highest, format_day(peak.at, window.end), describe_early_end(points, window))
 
 
-def _draw_usage(world: World, resource: Resource, week: NodeWeek) -> UsageCell:
+def _draw_usage(world: World, resource: Resource, week: _NodeWeek) -> UsageCell:
     if not week.points:
         return UsageCell(Markup(), tr("not measured"))
     between = week.peaks.points if week.peaks else ()
