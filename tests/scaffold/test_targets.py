@@ -103,6 +103,16 @@ def test_a_build_says_if_the_home_page_can_show_none_of_the_targets(tmp_path, me
     assert ("none of your targets can be measured" in caplog.text) == is_told
 
 
+@pytest.mark.slow
+def test_a_target_with_a_value_but_no_verdict_is_not_called_unmeasured(tmp_path):
+    site = SmallSite(tmp_path)
+    site.configure(portfolio={"targets": [{"measure": "nodes.ready/nodes.workers", "target": "all"}]})
+    site.write("docs/index.md", '# Home\n\n{{ portfolio("targets") }}\n')
+    site.succeed("build", "--no-strict")
+    heading = BeautifulSoup(site.read("site/index.html"), "html.parser").select_one("#targets")
+    assert heading.text == "One target. The rest still open."
+
+
 def test_the_proposed_results_are_no_part_of_the_audit_and_need_a_cluster():
     page = build_starter(Answers("Ann"))[PROJECT]
     names = re.findall(r"result:([\w.]+)", propose_results(page, read_example()))

@@ -188,7 +188,8 @@ def count_goals(goals: tuple[Goal, ...]) -> str:
     if missed:
         parts.append(trn("one missed", "{number} missed", missed, number=spell(missed)))
     if met + missed < len(goals) and not (met and missed):  # a third part would make the heading too long
-        is_open = any(goal.state.tone == "warn" and goal.taken.bounds for goal in goals)
+        undecided = [goal.taken for goal in goals if goal.state.tone == "warn"]
+        is_open = any(taken.bounds or not isinstance(taken.value, Missing) for taken in undecided)
         parts.append(tr("the rest still open") if is_open else tr("the rest not measured"))
     return f"{head} {capitalise(', '.join(parts))}."
 
