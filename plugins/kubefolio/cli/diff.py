@@ -40,9 +40,11 @@ from kubefolio.model.zones import has_only_git, state_exposure
 from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.edition import make_redactor, write_aliases
 from kubefolio.pipeline.read import choose_name_filter, collect, read_example
+from kubefolio.pipeline.reading.collected import open_newest
 from kubefolio.pipeline.reading.last_data import keep_last_data
 from kubefolio.pipeline.reading.snapshots import open_snapshot, parse_snapshot
-from kubefolio.pipeline.recording.history import read_example_history, skim_collected, skim_history
+from kubefolio.pipeline.recording.collected_history import skim_with_collected
+from kubefolio.pipeline.recording.history import read_example_history, skim_history
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
@@ -310,9 +312,9 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
 
 def _read_past(settings: Settings) -> History:
     if settings.snapshot and is_encrypted(settings.snapshot) and not settings.sources.is_live:
-        collected = open_snapshot(Path(settings.snapshot), settings.aliases).history
+        collected = open_newest(Path(settings.snapshot), settings.aliases).history
         if collected:
-            return skim_collected(collected)
+            return skim_with_collected(collected, settings)
     past = skim_history(settings.history)
     return read_example_history() if settings.is_example and not past else past
 

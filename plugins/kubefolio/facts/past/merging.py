@@ -37,6 +37,15 @@ class Branched(NamedTuple):
     base: int | None
 
 
+def merge_histories(histories: Iterable[Sequence[State]]) -> list[State]:
+    """Return the lines of several histories as one. Each begins with a first line, and may repeat another's days."""
+    lines: list[Branched] = []
+    for history in histories:
+        for position, line in enumerate(history):
+            lines.append(Branched(line, len(lines) - 1 if position else None))
+    return list(straighten(lines))
+
+
 def straighten(lines: Sequence[Branched]) -> Iterator[State]:
     """Yield lines that each change the one before. The order of the file stays until it first branches."""
     forks = (base for position, (_line, base) in enumerate(lines) if base != (position - 1 if position else None))

@@ -35,13 +35,13 @@ Show = Callable[[str], str]
 
 def read_history(path: str | Path, show: Show = str) -> History:
     """Return the states in a history file, oldest first, with their public names; empty if there's no file."""
-    lines = rename_lines(_read_whole(Path(path)), show)
+    lines = rename_lines(read_both_files(Path(path)), show)
     return History(skip_misdated(list(unfold(lines))))
 
 
 def skim_history(path: str | Path, show: Show = str) -> History:
     """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`."""
-    lines = rename_lines(_read_whole(Path(path)), show)
+    lines = rename_lines(read_both_files(Path(path)), show)
     return History(skip_misdated(skim(lines)))
 
 
@@ -82,7 +82,8 @@ def locate_private(path: Path) -> Path:
     return path.parent / _PRIVATE_FOLDER / path.name
 
 
-def _read_whole(path: Path) -> list[State]:
+def read_both_files(path: Path) -> list[State]:
+    """Return the lines of a history, with the values of its private file."""
     return join_private(read_lines(path), read_lines(locate_private(path)))
 
 

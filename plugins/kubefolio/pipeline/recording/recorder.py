@@ -21,12 +21,12 @@ from kubefolio.pipeline.callbacks import Fault, Remark, Warn
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.reading.losses import lists_nothing
+from kubefolio.pipeline.recording.collected_history import skim_with_collected
 from kubefolio.pipeline.recording.history import (
     describe_other_history,
     is_in_conflict,
     is_other_history,
     read_example_history,
-    skim_collected,
     skim_history,
     write_history,
     write_uptime,
@@ -64,19 +64,19 @@ class Recorder:
         clusters = tuple(self._attach_history(cluster, records=records) for cluster in self.edition.clusters)
         return replace(self.edition, clusters=clusters)
 
-    def _read_past(self, cluster: Cluster, path: str) -> History:
+    def _read_past(self, cluster: Cluster, settings: Settings) -> History:
         if cluster.facts.example:
             return read_example_history()
         if cluster.collected_history:
-            return skim_collected(cluster.collected_history, self.edition.recall)
-        return skim_history(path, self.edition.recall)
+            return skim_with_collected(cluster.collected_history, settings, self.edition.recall)
+        return skim_history(settings.history, self.edition.recall)
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
         settings = self.settings.of_cluster(cluster.name) if cluster.name else self.settings
         facts = cluster.facts
         path = settings.history
-        past = self._read_past(cluster, path)
+        past = self._read_past(cluster, settings)
         had_history = bool(past)
         last_states = past[-2:]
         if is_other_history(past, facts, settings.rebuilt_from):
