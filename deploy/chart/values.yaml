@@ -51,7 +51,9 @@ collector:
   repository: ""
   # When it runs.
   schedule: 17 * * * *
-  # What the snapshot may show: the content of your public.yml.
+  # The folder of mkdocs.yml in that repository, as in `.`. The collector then has your site's settings, and encrypts.
+  site: ""
+  # Without `site`, what the snapshot may show: the content of your public.yml.
   public: {}
   # Push snapshot.age, which has the snapshot and the history, encrypted with the alias key.
   encrypt: false

@@ -1,7 +1,9 @@
 {{- if eq .Values.mode "collector" }}
 {{- $cluster := required "collector.cluster: what does your site call this cluster?" .Values.collector.cluster }}
-{{- $encrypts := .Values.collector.encrypt | default false }}
+{{- $site := .Values.collector.site | default "" }}
+{{- $encrypts := or (.Values.collector.encrypt | default false) (ne $site "") }}
 {{- $snapshot := ternary "/snapshot/snapshot.age" "/snapshot/snapshot.json" $encrypts }}
+{{- if not $site }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -13,6 +15,9 @@ data:
   public.yml: |
     {{- toYaml .Values.collector.public | nindent 4 }}
 ---
+{{- else if .Values.collector.public }}
+  {{- fail "collector.public: with collector.site, the site's public.yml decides. Remove one of the two" }}
+{{- end }}
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -46,6 +51,15 @@ spec:
               command: [sh, -euc]
               args:
                 - |
+                  {{- if $site }}
+                  # The site has the settings. Its past commits tell which pages were private, and give the track record.
+                  rm -rf /site/clone
+                  git clone --quiet --single-branch --no-tags "$REPOSITORY" /site/clone
+                  if ! git -C "/site/clone/{{ $site }}" ls-files 'mkdocs.y*ml' zensical.toml | grep -q .; then
+                    echo "The repository has no {{ $site }}/mkdocs.yml. Correct collector.site" >&2
+                    exit 1
+                  fi
+                  {{- end }}
                   # The history continues the one on the branch. If there's no branch yet, a new one begins.
                   cd "$(mktemp -d)"
                   if git ls-remote --exit-code "$REPOSITORY" "refs/heads/snapshots/$CLUSTER" > found; then
@@ -61,18 +75,24 @@ spec:
                   fi
                   {{- end }}
               {{- include "kubefolio.push" (dict "root" . "cluster" $cluster "readOnly" false) | nindent 14 }}
+                {{- if $site }}
+                - name: site
+                  mountPath: /site
+                {{- end }}
             - name: collect
               image: {{ include "kubefolio.image" . }}
               {{- include "kubefolio.container" . | nindent 14 }}
-              args: [snapshot, -C, /options, {{ $snapshot }}]
+              args: [snapshot, -C, {{ empty $site | ternary "/options" (clean (print "/site/clone/" $site)) | quote }}, {{ $snapshot }}]
               env:
+                - name: KUBEFOLIO_EDITION
+                  value: public
                 - name: KUBEFOLIO_HISTORY
                   value: /snapshot/history.jsonl
                 {{- include "kubefolio.sources" . | nindent 16 }}
               {{- include "kubefolio.resources" (list "100m 256Mi 2 1Gi" .Values.resources) | nindent 14 }}
               volumeMounts:
-                - name: options
-                  mountPath: /options
+                - name: {{ empty $site | ternary "options" "site" }}
+                  mountPath: {{ empty $site | ternary "/options" "/site" }}
                   readOnly: true
                 - name: snapshot
                   mountPath: /snapshot
@@ -104,9 +124,15 @@ spec:
                   exit "$status"
               {{- include "kubefolio.push" (dict "root" . "cluster" $cluster "readOnly" true) | nindent 14 }}
           volumes:
+            {{- if $site }}
+            - name: site
+              emptyDir:
+                sizeLimit: 2Gi
+            {{- else }}
             - name: options
               configMap:
                 name: {{ .Release.Name }}
+            {{- end }}
             - name: git-push
               secret:
                 secretName: kubefolio-push

@@ -43,17 +43,20 @@ class Changes:
     """The Git remote, if it replaced the URL in `deploy/`."""
 
 
-def build_files(way: str, target: Target, snapshot: str = "") -> dict[str, bytes]:
-    """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`."""
+def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool = False) -> dict[str, bytes]:
+    """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`.
+
+    `collects` adds what a collector needs, apart from its own values and Application.
+    """
     layout.refuse_other_encodings()
     repository = find_repository()
     repository = replace(repository, url=repository.url or _guess_remote(repository.root))
     wheel_path, wheel = vendor.pack_wheel()
     requirements = render_requirements(wheel_path, wheel)
 
-    texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")), snapshot)
+    texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")), snapshot, collects=collects)
     gitlab_ci = (repository.root / layout.GITLAB_CI).as_posix()
-    if way != "own" and repository.is_gitlab and not Path(gitlab_ci).exists():
+    if (collects or way != "own") and repository.is_gitlab and not Path(gitlab_ci).exists():
         texts.setdefault(gitlab_ci, f"include:\n  - {repository.locate(layout.find_pipeline(repository, way))}\n")
     if Path(".schemas").is_dir() or Path("hooks/macro_errors.py").exists():  # other sites have hooks of their own
         texts |= {path: text for path, text in read_support_files().items() if Path(path).parent.is_dir()}
@@ -66,7 +69,7 @@ def build_files(way: str, target: Target, snapshot: str = "") -> dict[str, bytes
 
     files = {path: text.encode() for path, text in texts.items()}
     files[wheel_path] = wheel
-    if way in WITH_CHART or Path(vendor.CHART).exists():
+    if collects or way in WITH_CHART or Path(vendor.CHART).exists():
         files |= vendor.copy_chart(wheel + requirements.encode() + _foresee_dockerfile(files))
     return files
 
@@ -165,10 +168,11 @@ def is_owners_url(url: str) -> bool:
 def _follow_remote(written: dict[Path, bytes]) -> dict[Path, bytes]:
     """Return the files of `deploy/` with this folder's Git remote, if that's newer than the URL that we wrote."""
     repository = find_repository()
-    files = [Path(layout.find_application()), Path(layout.find_values())]
-    with layout.second_release():
-        files += [Path(layout.find_application()), Path(layout.find_values())]
-    url = _find_url(layout.read_if_there(files[0]))
+    files = []
+    for release in (layout.first_release, layout.second_release, layout.collector_release):
+        with release():
+            files += [Path(layout.find_application()), Path(layout.find_values())]
+    url = _find_url(next(filter(None, map(layout.read_if_there, files[::2])), ""))
     if not (url and repository.url.startswith("http")):
         return {}
     lacks_suffix = repository.is_gitlab and f"{url}.git" == repository.url

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from pathlib import Path
 
@@ -22,6 +22,7 @@ _OUR_FILE = re.compile(
     r'|^ENTRYPOINT \["kubefolio"\](?!.*^FROM)',
     re.MULTILINE | re.DOTALL,
 )
+_COLLECTOR = "collector"
 _subfolder = ContextVar("subfolder", default="")
 
 
@@ -50,10 +51,24 @@ def find_application() -> str:
     return f"{_find_settings_folder()}{_subfolder.get()}/application.yaml"
 
 
-@contextmanager
-def second_release() -> Iterator[None]:
+def first_release() -> AbstractContextManager[None]:
+    """Inside the block, the values and the Application are those of the site itself, even within another's block."""
+    return _use_subfolder("")
+
+
+def second_release() -> AbstractContextManager[None]:
     """Inside the block, the values and the Application are those of the private site beside the public one."""
-    before = _subfolder.set("/private")
+    return _use_subfolder("/private")
+
+
+def collector_release() -> AbstractContextManager[None]:
+    """Inside the block, the values and the Application are those of the site's collector."""
+    return _use_subfolder(f"/{_COLLECTOR}")
+
+
+@contextmanager
+def _use_subfolder(subfolder: str) -> Iterator[None]:
+    before = _subfolder.set(subfolder)
     try:
         yield
     finally:
@@ -66,13 +81,23 @@ def has_second_release() -> bool:
         return Path(find_values()).exists() or Path(find_application()).exists()
 
 
+def has_collector() -> bool:
+    """Return whether the site has a collector, which keeps its snapshot fresh."""
+    with collector_release():
+        return _are_our_settings(find_values())
+
+
+def _are_our_settings(*files: str | Path) -> bool:
+    return any(_OUR_SETTINGS.search(read_if_there(file)) for file in files)
+
+
 def _find_settings_folder() -> str:
     """Return `deploy`, unless that has only the owner's files: Argo CD may apply everything in it."""
     usual = Path("deploy")
     other = Path("kubefolio-deploy")
-    settings = read_if_there(usual / "values.yaml") + read_if_there(usual / "application.yaml")
+    settings = (usual / "values.yaml", usual / "application.yaml", usual / _COLLECTOR / "values.yaml")
     is_used = usual.is_file() or any(usual.glob("[!.]*"))
-    is_taken = is_used and not _OUR_SETTINGS.search(settings)
+    is_taken = is_used and not _are_our_settings(*settings)
     return other.name if is_taken or other.exists() else usual.name
 
 

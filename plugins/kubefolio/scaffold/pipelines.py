@@ -12,6 +12,7 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_f
 from kubefolio.config.settings import Settings
 from kubefolio.core.files import package_path
 from kubefolio.facts.snapshot import is_encrypted
+from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.scaffold import layout
 from kubefolio.scaffold.packages import find_requirements
 from kubefolio.scaffold.record import name_snapshot
@@ -29,14 +30,21 @@ _TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
 _TEMPLATES.filters["shell"] = shlex.join
 
 
-def render_pipelines(way: str, repository: Repository, settings: Settings, snapshot: str = "") -> dict[str, str]:
-    """Return the files with which CI builds the site in this folder, by path. `snapshot` replaces its present one."""
+def render_pipelines(
+    way: str, repository: Repository, settings: Settings, snapshot: str = "", *, collects: bool = False
+) -> dict[str, str]:
+    """Return the files with which CI builds the site in this folder, by path.
+
+    `snapshot` replaces its present one. `collects` is for a site that has or gets a collector.
+    """
     config = read_config(Path("mkdocs.yml"))
     context: dict[str, Any] = {
         "way": way,
         "repository": repository,
         "locate": repository.locate,
-        "values": layout.find_values(),
+        "values": _find_image_values(way, collects=collects),
+        "collects": collects,
+        "collector_branch": name_branch(repository.folder),
         "requirements": find_requirements(),
         "script": repository.locate(_SCRIPT),
         "builder_dockerfile": layout.find_builder_dockerfile(),
@@ -49,26 +57,34 @@ def render_pipelines(way: str, repository: Repository, settings: Settings, snaps
         "stage": _choose_stage(repository),
     }
     files = {}
-    for path, name in _choose_templates(way, repository).items():
+    for path, name in _choose_templates(way, repository, collects=collects).items():
         files[path] = _TEMPLATES.get_template(f"{name}.j2").render(context, path=path)
     return files
 
 
-def _choose_templates(way: str, repository: Repository) -> dict[str, str]:
+def _find_image_values(way: str, *, collects: bool) -> str:
+    """Return the values that name the builder's image. A site outside our chart only has its collector's."""
+    if collects and way in ("pages", "own"):
+        with layout.collector_release():
+            return layout.find_values()
+    return layout.find_values()
+
+
+def _choose_templates(way: str, repository: Repository, *, collects: bool) -> dict[str, str]:
     """Return the name of each file's template."""
     host = "gitlab" if repository.is_gitlab else "github"
-    if way == "own":  # whose pipeline may fetch a collector's data with the script
-        return {_SCRIPT: "ci.sh"} if Path(_SCRIPT).exists() else {}
-    if way == "pages":
-        return {layout.find_pipeline(repository, "site"): f"{host}-pages.yml"}
-    builder = layout.find_builder_dockerfile()
-    templates = {
-        builder: "Dockerfile",
-        layout.find_pipeline(repository, "image"): f"{host}-image.yml",
-        _SCRIPT: "ci.sh",
-    }
-    if Path(".dockerignore").exists():  # it may leave out vendor/
-        templates[f"{builder}.dockerignore"] = "dockerignore"
+    templates = {}
+    if collects or way not in ("pages", "own"):
+        builder = layout.find_builder_dockerfile()
+        templates[builder] = "Dockerfile"
+        templates[layout.find_pipeline(repository, "image")] = f"{host}-image.yml"
+        templates[_SCRIPT] = "ci.sh"
+        if Path(".dockerignore").exists():  # it may leave out vendor/
+            templates[f"{builder}.dockerignore"] = "dockerignore"
+    if way == "own" and Path(_SCRIPT).exists():  # their pipeline may fetch a collector's data with it
+        templates[_SCRIPT] = "ci.sh"
+    if way == "pages":  # on GitLab, that file has the builder's job too
+        templates[layout.find_pipeline(repository, "site")] = f"{host}-pages.yml"
     if way == "image":
         site = layout.find_site_dockerfile()
         templates[site] = "site.Dockerfile"

@@ -8,7 +8,7 @@ from pathlib import Path
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
-from kubefolio.scaffold.layout import is_ours
+from kubefolio.scaffold.layout import collector_release, find_application, is_ours, read_if_there
 from kubefolio.scaffold.repository import Repository, find_repository, name_image, to_https, to_slug
 from kubefolio.scaffold.vendor import CHART
 
@@ -20,8 +20,11 @@ def name_release(facts: FactSet | None = None) -> str:
     """Return a free name for the site's Application, project and namespace, which is also valid for a Service."""
     facts = facts or FactSet()
     repository = find_repository()
+    with collector_release():
+        of_collector = read_if_there(find_application())
     for application in seen(facts.argocd_applications):
-        if has_source(application, repository.url, repository.locate(CHART)):
+        is_collector = f"name: {application.name}\n" in of_collector
+        if has_source(application, repository.url, repository.locate(CHART)) and not is_collector:
             return application.name
     name = to_slug(Path.cwd().name)
     if not name[:1].isalpha():
@@ -32,14 +35,14 @@ def name_release(facts: FactSet | None = None) -> str:
     return next(candidate for candidate in candidates if candidate not in taken)
 
 
-def name_second_release(first: str, facts: FactSet) -> str:
-    """Return a name for the private site beside the release `first`. It's free, or already that site's."""
+def name_second_release(first: str, facts: FactSet, purpose: str = "private") -> str:
+    """Return a name for the private site or the collector beside the release `first`. It's free, or already theirs."""
     repository = find_repository()
     taken = _list_taken(facts)
     for application in seen(facts.argocd_applications):
         if has_source(application, repository.url, repository.locate(CHART)):
             taken.discard(application.name)
-    name = f"{first[:40].rstrip('-')}-private"
+    name = f"{first[:40].rstrip('-')}-{purpose}"
     candidates = chain((name,), (f"{name}-{number}" for number in count(2)))
     return next(candidate for candidate in candidates if candidate not in taken)
 

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 from kubefolio.cli.advice.disclosure import examine_histories
 from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import check_application, name_kubectl, read_application
+from kubefolio.cli.deploy.collector import check_collector, check_collector_values
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import (
     check_encryption,
@@ -22,6 +23,7 @@ from kubefolio.cli.deploy.files import (
     check_snapshots,
     check_tag,
     find_way,
+    find_way_of_ci,
     has_plain_snapshot,
     read_mode,
 )
@@ -41,9 +43,9 @@ from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.scaffold.deploy import is_owners_url
-from kubefolio.scaffold.layout import find_pipeline, has_second_release, refuse_other_encodings, second_release
+from kubefolio.scaffold.layout import has_collector, has_second_release, refuse_other_encodings, second_release
 from kubefolio.scaffold.record import read_record
-from kubefolio.scaffold.repository import find_remote, find_repository
+from kubefolio.scaffold.repository import find_remote
 from kubefolio.scaffold.vendor import list_wheels
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
@@ -95,9 +97,10 @@ def _check_steps() -> list[Finding]:
     findings = [*access, *findings]  # first, so that no step pushes a route to a private site
     findings += _check_argocd(settings, remote, facts, has_private_site=has_private_site)
     findings += second
-    if is_private and Path(find_pipeline(find_repository(), "site")).exists() and not find_repository().is_gitlab:
+    if is_private and find_way_of_ci():
         findings = _check_pages(findings, settings, remote)
     elif not is_private and read_mode() != "collector":
+        findings = _add_collector(findings, settings, facts)
         findings = _check_address(findings, f"https://{values.get('host') or ''}/", remote, facts)
     return list(dict.fromkeys(findings))  # both releases have the same repository
 
@@ -106,8 +109,23 @@ def _check_pages(earlier: list[Finding], settings: Settings, remote: str) -> lis
     """Return the earlier steps, followed by those of a site on Pages, or of the owner's own pipeline."""
     build = [] if _has_error(earlier) else [check_pages_build(settings)]
     pushed = check_pushed(remote, remote, may_be_public=settings.publishes_gaps or not has_plain_snapshot(settings))
-    url = find_pages_url("" if find_way() == "own" else remote)
-    return _check_address([*earlier, *build, *add_secret_step(pushed, settings)], url, remote, FactSet())
+    url = find_pages_url("" if find_way_of_ci() == "own" else remote)
+    findings = [*earlier, *build, *add_secret_step(pushed, settings)]
+    if has_collector():
+        findings = _add_collector(findings, settings, _read_cluster(settings, with_git=False))
+    return _check_address(findings, url, remote, FactSet())
+
+
+def _add_collector(earlier: list[Finding], settings: Settings, facts: FactSet) -> list[Finding]:
+    """Return the earlier steps with the collector's. If only the push is missing, its commands follow that at once."""
+    if not has_collector():
+        return earlier
+    findings = [*check_collector_values(settings, facts), *earlier]
+    own = check_collector(settings, facts)
+    errors = [finding for finding in findings if finding.level == "error"]
+    if len(errors) == 1 and errors[0].area == "Git" and errors[0].next and own[0].level == "error":
+        findings[findings.index(errors[0])] = replace(errors[0], next=f"{errors[0].next}\n{own[0].next}")
+    return [*findings, *own]
 
 
 def _check_address(earlier: list[Finding], url: str, remote: str, facts: FactSet) -> list[Finding]:
@@ -139,9 +157,9 @@ def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
     if way == "own" or read_record().has_own_pipeline:
         yield from check_own_pipeline(settings)
     yield from check_settings(settings)
-    if way != "argocd":
+    if way_of_ci := find_way_of_ci():
         yield from check_snapshots(settings)
-        yield from check_encryption(way, settings)
+        yield from check_encryption(way_of_ci, settings)
 
 
 def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_private_site: bool) -> Iterator[Finding]:

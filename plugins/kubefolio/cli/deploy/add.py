@@ -11,10 +11,20 @@ import msgspec
 
 from kubefolio.cli.advice.disclosure import warn_of_disclosure
 from kubefolio.cli.deploy.access import check_access
-from kubefolio.cli.deploy.argocd import SiteApplication, read_application
+from kubefolio.cli.deploy.argocd import read_application
+from kubefolio.cli.deploy.collector import check_collector_values
 from kubefolio.cli.deploy.encrypt import choose_snapshot, remove_plain, save_encrypted
-from kubefolio.cli.deploy.files import check_encryption, check_history, check_pipeline, check_settings, find_way
+from kubefolio.cli.deploy.files import (
+    check_encryption,
+    check_history,
+    check_pipeline,
+    check_settings,
+    find_way,
+    find_way_of_ci,
+)
+from kubefolio.cli.deploy.offer_collector import choose_collector, mention_collector
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline, describe_line_changes
+from kubefolio.cli.deploy.prepare import choose_registry
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
@@ -33,11 +43,20 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.model.reach.tunnels import list_tunnels
+from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import name_repository
+from kubefolio.scaffold.collector import add_collector
 from kubefolio.scaffold.deploy import WITH_CHART, Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
-from kubefolio.scaffold.layout import find_application, find_pipeline, find_values, has_second_release
+from kubefolio.scaffold.layout import (
+    collector_release,
+    find_application,
+    find_pipeline,
+    find_values,
+    has_collector,
+    has_second_release,
+)
 from kubefolio.scaffold.own_build import list_own_builds
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
 from kubefolio.scaffold.pipelines import list_snapshots, needs_key
@@ -58,14 +77,21 @@ class TargetCluster:
     connection: KubernetesSettings | None = None
 
 
-def read_target_cluster() -> TargetCluster:
-    """Read the cluster that will run the site; raise a SettingsError if it has no Argo CD."""
+def _read_own_cluster() -> TargetCluster:
     settings = load_settings(CONFIG)
     if settings.is_example:
         return TargetCluster()
     with override(edition="private"):
-        facts = OwnSite().edition.clusters[0].facts
-    connection = settings.sources.kubernetes
+        return TargetCluster(OwnSite().edition.clusters[0].facts, settings.sources.kubernetes)
+
+
+def read_target_cluster() -> TargetCluster:
+    """Read the cluster that will run the site; raise a SettingsError if it has no Argo CD."""
+    if load_settings(CONFIG).is_example:
+        return TargetCluster()
+    target = _read_own_cluster()
+    facts = target.facts
+    connection = target.connection
     applications = facts.argocd_applications.value
     if isinstance(applications, Missing) and applications.cause == "absent":
         name = (connection and connection.context) or next(iter(list_contexts()), "")
@@ -74,7 +100,7 @@ def read_target_cluster() -> TargetCluster:
     if is_failure(applications):
         text = f"The cluster can't be read: {applications.missing}.\nCheck {find_values()} yourself."
         show([Finding("warning", text)], err=True)
-    return TargetCluster(facts, connection)
+    return target
 
 
 def add_deploy(
@@ -86,6 +112,7 @@ def add_deploy(
     image: str = "",
     is_private: bool = False,
     encrypts: bool | None = None,
+    wants_collector: bool = False,
 ) -> list[Finding]:
     """Add or upgrade the deployment of this folder's site; return a summary, followed by warnings.
 
@@ -112,35 +139,68 @@ def add_deploy(
     elif uses_chart and has_only_private_release and not is_private:
         doubts = ["runs only the private site. For both, delete the file, and run this without and then with --private"]
 
+    with override(sources=[]):
+        snapshot = choose_snapshot(way, settings, encrypts=encrypts)
+    collects = choose_collector(way, settings, snapshot, asks=asks, is_wanted=wants_collector)
+    needs_collector = collects and not _has_collector_files()
+    if needs_collector and not uses_chart:  # its names must be free, and it has to find Prometheus
+        cluster = _read_own_cluster()
+        target = replace(target, image=choose_registry(image, asks=asks))
     if encrypts:
         save_encrypted()
     with override(sources=[]):
-        snapshot = choose_snapshot(way, settings, encrypts=encrypts)
         # --private comes with --deploy argocd, even if the owner's own pipeline builds the public site.
-        has_own_pipeline = way == "own" or (is_private and read_record().has_own_pipeline)
-        changes = update_site(build_files(way, target, snapshot), snapshot=snapshot, has_own_pipeline=has_own_pipeline)
+        has_own_pipeline = way == "own" or ((is_private or has_only_private_release) and read_record().has_own_pipeline)
+        files = build_files(way, target, snapshot, collects=collects)
+        changes = update_site(files, snapshot=snapshot, has_own_pipeline=has_own_pipeline)
         wants_second_release = is_private and has_public_release
         if wants_second_release or (uses_chart and has_second_release()):
             first = read_application()
             changes.added.extend(add_private_release(target, first.name, first.written_url))
+        collector_files = add_collector(replace(target, facts=cluster.facts)) if needs_collector else []
 
     snapshot_findings = remove_plain() if encrypts else []
     exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
+    if uses_chart or collects:
+        _save_own_names(settings)
 
     problems = [Finding("warning", doubt, file=values_file) for doubt in doubts]
-    if uses_chart:
-        application = read_application()
-        _save_own_names(application, settings)
-        problems += check_values(application, cluster.facts, settings.sources, cluster.connection)
-        problems += (finding for finding in check_access(cluster.facts) if finding.level != "ok")
-    problems += _check_data(way, settings)
-    problems += check_history(settings)
-    problems += check_pipeline(way)
-    problems += check_settings(settings)
-    problems += _describe_kept(changes)
-    problems += _describe_own_build(way, settings)
+    problems += _find_problems(way, settings, cluster, changes)
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
-    return [_summarize(way, changes, settings), *snapshot_findings, *warnings]
+    about_collector = _describe_collector(collector_files)
+    if not asks:
+        about_collector += mention_collector(way, settings, snapshot)
+    return [_summarize(way, changes, settings), *snapshot_findings, *about_collector, *warnings]
+
+
+def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes: Changes) -> Iterator[Finding]:
+    """Yield what the owner still has to do, now that the files are written."""
+    if way in WITH_CHART:
+        yield from check_values(read_application(), cluster.facts, settings.sources, cluster.connection)
+        yield from (finding for finding in check_access(cluster.facts) if finding.level != "ok")
+    if has_collector():
+        yield from check_collector_values(settings, cluster.facts)
+    yield from _check_data(way, settings)
+    yield from check_history(settings)
+    yield from check_pipeline(way)
+    yield from check_settings(settings)
+    yield from _describe_kept(changes)
+    yield from _describe_own_build(way, settings)
+
+
+def _has_collector_files() -> bool:
+    with collector_release():
+        return Path(find_values()).exists() and Path(find_application()).exists()
+
+
+def _describe_collector(added: list[str]) -> list[Finding]:
+    if not added:
+        return []
+    repository = find_repository()
+    text = f"Added {Path(added[0]).parent.as_posix()}/, for a CronJob that pushes to {name_branch(repository.folder)}"
+    if repository.is_gitlab:
+        text += ".\nFor CI to publish its data, add a schedule in Build > Pipeline schedules"
+    return [Finding("ok", text, next="kubefolio doctor --deploy")]
 
 
 def _plan_first_release(way: str, target: Target, cluster: TargetCluster, *, asks: bool) -> tuple[Target, list[str]]:
@@ -166,17 +226,27 @@ def _locate_release(facts: FactSet) -> tuple[str, str]:
     return name, name
 
 
-def _save_own_names(application: SiteApplication, settings: Settings) -> None:
+def _save_own_names(settings: Settings) -> None:
     """Put the names of the site's deployment into `public.yml`, so that no review has to ask about them."""
     decisions = read_decisions(Path())
     if decisions is None and settings.presumed:  # a new file would replace the 'publish' option
         return
     decisions = decisions or Decisions()
-    image = read_section(read_config(Path(find_values())), "image").get("repository") or ""
-    names = (application.name, application.namespace, name_repository(application.repository), str(image))
+    names = _list_own_names()
+    with collector_release():
+        names += _list_own_names()
     own = tuple(sorted(set(filter(None, names))))
     if own != tuple(sorted(decisions.deployment)):
         write_decisions(msgspec.structs.replace(decisions, deployment=own), Path())
+
+
+def _list_own_names() -> list[str]:
+    """Return the names of a release, its namespace, its repository and its image; none if there's no such release."""
+    if not Path(find_application()).exists():
+        return []
+    application = read_application()
+    image = read_section(read_config(Path(find_values())), "image").get("repository") or ""
+    return [application.name, application.namespace, name_repository(application.repository), str(image)]
 
 
 def _doubt_code_host() -> Iterator[str]:
@@ -272,9 +342,11 @@ def _check_data(way: str, settings: Settings) -> Iterator[Finding]:
 
 def _describe_own_build(way: str, settings: Settings) -> Iterator[Finding]:
     """Yield the lines to change in the owner's own Dockerfile or pipeline."""
+    if way != "own" and find_way_of_ci() == "own":  # this run is about the private site
+        return
     if way != "own":
         yield from describe_line_changes(settings, "if you keep your own build, change this line")
         return
-    if find_way() != "own":
+    if find_way_of_ci() != "own":
         yield Finding("warning", f"The files of --deploy {find_way()} are still here. Delete those that you don't use")
     yield from (finding for finding in check_own_pipeline(settings) if finding.level != "ok")

@@ -44,6 +44,12 @@ def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
     if repository.url and not repository.url.startswith(("https://", "http://")):
         step = "git remote set-url origin https://…"
         raise SettingsError(f"Your cluster can't clone {repository.url}. Name the repository's web address: {step}")
+    return choose_registry(image, asks=asks)
+
+
+def choose_registry(image: str, *, asks: bool) -> str:
+    """Return the image that the owner names. They're only asked if the repository doesn't tell its registry."""
+    repository = find_repository()
     if repository.has_unknown_registry and not image:
         return check_image(_ask_image(repository, asks=asks))
     return image

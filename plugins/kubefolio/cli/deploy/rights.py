@@ -8,6 +8,7 @@ from collections.abc import Collection
 
 import msgspec
 
+from kubefolio.cli.deploy.files import find_way
 from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
@@ -37,7 +38,7 @@ def check_rights(kubectl: list[str], namespace: str, name: str, facts: FactSet) 
     if lacking := needed.keys() - granted:
         lines = [f"the site's role lacks {count(len(lacking), 'permission')} that this version uses, such as:"]
         lines += _describe_gains(sorted(lacking)[:MAX_NAMED], facts)
-        step = "kubefolio init --deploy argocd  # updates the role; then commit and push"
+        step = f"kubefolio init --deploy {find_way() or 'argocd'}  # updates the role; then commit and push"
         return Finding("warning", "\n".join(lines), "Rights", next=step)
     return Finding("ok", "may list what the site shows, and nothing else", "Rights")
 

@@ -1,0 +1,146 @@
+"""Check the site's collector: its values, whether it's in the cluster with its Secrets, and when it last pushed."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import subprocess
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from kubefolio.cli.deploy.argocd import SiteApplication, check_application, name_kubectl, read_application
+from kubefolio.cli.deploy.edition import read_effective_values
+from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.core.owner_file import read_duration
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.snapshot import ENCRYPTED_FILE
+from kubefolio.pipeline.reading.collected import name_branch, name_collector
+from kubefolio.privacy.aliases import KEY, key_path
+from kubefolio.scaffold.collector import list_outside_sources
+from kubefolio.scaffold.layout import collector_release, find_application, find_values
+from kubefolio.scaffold.repository import Repository, find_repository, run, to_https
+from kubefolio.scaffold.values import read_section
+from kubefolio.scaffold.vendor import CHART
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+
+_AREA = "Collector"
+_FETCH_TIMEOUT_S = 20
+_ABOUT_TOKEN = {
+    False: "Its token should be a fine-grained one, for this repository alone, with only Contents: Read and write",
+    True: "Its token should be the project's, with the role Developer and only the scope write_repository",
+}
+"""Whether the repository is on GitLab → the narrowest token that may push."""
+
+
+def check_collector_values(settings: Settings, facts: FactSet) -> list[Finding]:
+    """Return what in the collector's files would leave the site without its data."""
+    repository = find_repository()
+    wanted = {"site": repository.folder, "cluster": name_collector(repository.folder), "repository": repository.url}
+    with collector_release():
+        sources = list_outside_sources(settings.sources)
+        findings = list(check_values(read_application(), facts, sources, sources.kubernetes))
+        written = read_section(read_effective_values(), "collector")
+        for key, value in wanted.items():
+            if to_https(str(written.get(key))) != to_https(value):
+                text = f"builds wouldn't get the collector's data. Set collector.{key} to {value}"
+                findings.append(Finding("error", text, file=find_values()))
+    return findings
+
+
+def check_collector(settings: Settings, facts: FactSet) -> list[Finding]:
+    """Return the collector's state, with the commands that it still needs."""
+    repository = find_repository()
+    kubectl = name_kubectl(settings.sources.kubernetes or KubernetesSettings())
+    pushed_at = _read_last_push(repository)
+    with collector_release():
+        application = read_application()
+        if isinstance(facts.cron_jobs.value, Missing):  # as away from home
+            return [_describe_unseen(pushed_at, facts.cron_jobs.value)]
+        jobs = [job for job in seen(facts.cron_jobs) if job.namespace == application.namespace]
+        is_applied = any(other.name == application.name for other in seen(facts.argocd_applications))
+        if not (jobs or is_applied):
+            steps = [_name_installation(application, kubectl, facts)]
+            steps += _name_secret_commands(application, kubectl, settings).values()
+            text = f"isn't in the cluster yet.\n{_ABOUT_TOKEN[repository.is_gitlab]}"
+            return [Finding("error", text, _AREA, next="\n".join(steps))]
+        in_argocd = check_application(application, facts, kubectl) if is_applied else ()
+        faults = [replace(finding, area=_AREA) for finding in in_argocd if finding.level in ("error", "warning")]
+        return [*_check_secrets(application, kubectl, settings), *faults, _check_push(pushed_at, kubectl, settings)]
+
+
+def _describe_unseen(pushed_at: datetime | None, unread: Missing) -> Finding:
+    pushed = f"last pushed on {_format(pushed_at)}" if pushed_at else "hasn't pushed yet"
+    return Finding("warning", f"{pushed}. The cluster can't be read: {unread.missing}", _AREA)
+
+
+def _name_installation(application: SiteApplication, kubectl: list[str], facts: FactSet) -> str:
+    """Return the command that installs the collector: with Argo CD, or else with Helm."""
+    applications = facts.argocd_applications.value
+    if not (isinstance(applications, Missing) and applications.cause == "absent"):
+        return shlex.join([*kubectl, "apply", "-f", find_application()])
+    options = [option.replace("--context", "--kube-context") for option in kubectl[1:]]
+    release = [application.name, CHART, "--values", find_values(), "--namespace", application.namespace]
+    return shlex.join(["helm", *options, "upgrade", "--install", *release, "--create-namespace"])
+
+
+def _name_secret_commands(application: SiteApplication, kubectl: list[str], settings: Settings) -> dict[str, str]:
+    """Return the command that creates each Secret. No value is on the screen or in the shell's history."""
+    create = shlex.join([*kubectl, "-n", application.namespace, "create", "secret", "generic"])
+    aliases = f"{create} kubefolio-aliases --from-file=key={shlex.quote(str(key_path(settings.aliases)))}"
+    if os.environ.get(KEY, "").strip():
+        aliases = f"printenv {KEY} | {create} kubefolio-aliases --from-file=key=/dev/stdin"
+    push = f"{create} kubefolio-push --from-literal=username=kubefolio --from-file=password=/dev/stdin"
+    return {"kubefolio-aliases": aliases, "kubefolio-push": f"{push}  # paste the token, then Enter and Ctrl-D"}
+
+
+def _check_secrets(application: SiteApplication, kubectl: list[str], settings: Settings) -> Iterator[Finding]:
+    """Yield an error for the Secrets that are missing. kubectl is only asked for names, and may refuse."""
+    listing = ["-n", application.namespace, "get", "serviceaccounts,secrets", "-o", "name"]
+    names = run(*kubectl, *listing).split()  # with the accounts, an answer isn't empty
+    commands = _name_secret_commands(application, kubectl, settings)
+    missing = [name for name in commands if f"secret/{name}" not in names]
+    if names and missing:
+        text = f"lacks the Secret {' and '.join(missing)}"
+        if "kubefolio-push" in missing:
+            text += f".\n{_ABOUT_TOKEN[find_repository().is_gitlab]}"
+        yield Finding("error", text, _AREA, next="\n".join(commands[name] for name in missing))
+
+
+def _check_push(pushed_at: datetime | None, kubectl: list[str], settings: Settings) -> Finding:
+    """Return when the collector last pushed. That's too long ago once the site would call the data old."""
+    application = read_application()
+    in_namespace = shlex.join([*kubectl, "-n", application.namespace])
+    logs = f"{in_namespace} logs -l app.kubernetes.io/instance={application.name} --all-containers --ignore-errors"
+    if pushed_at is None:
+        text = (
+            "hasn't pushed yet. It runs every hour, once CI has built its image.\n"
+            "On GitHub that image is private, until you change that in its settings."
+        )
+        start = f"{in_namespace} create job --from=cronjob/{application.name} now-$(date +%s)  # runs it now"
+        return Finding("warning", text, _AREA, next=f"{start}\n{logs}  # if that fails")
+    text = f"last pushed on {_format(pushed_at)}"
+    if datetime.now(UTC) - pushed_at > read_duration(settings.max_age):
+        return Finding("warning", f"{text}. Has its token expired?", _AREA, next=f"{logs}  # says why")
+    return Finding("ok", text, _AREA)
+
+
+def _read_last_push(repository: Repository) -> datetime | None:
+    """Fetch the collector's branch, and return when its snapshot was saved; if that fails, as of the last fetch."""
+    branch = name_branch(repository.folder)
+    tracking = f"refs/remotes/origin/{branch}"
+    fetch = ["git", "fetch", "--quiet", "--no-tags", "origin", f"+refs/heads/{branch}:{tracking}"]
+    without_prompts = os.environ | {"GIT_TERMINAL_PROMPT": "0"}
+    with suppress(OSError, subprocess.TimeoutExpired):
+        subprocess.run(fetch, env=without_prompts, capture_output=True, timeout=_FETCH_TIMEOUT_S, check=False)  # noqa: S603  # ours
+    seconds = run("git", "log", "-1", "--format=%ct", tracking, "--", f":/{ENCRYPTED_FILE}")
+    return datetime.fromtimestamp(int(seconds), UTC) if seconds else None
+
+
+def _format(time: datetime) -> str:
+    return f"{time.day} {time:%b %Y, %H:%M} UTC"

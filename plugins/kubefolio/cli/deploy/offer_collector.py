@@ -1,0 +1,54 @@
+"""Ask whether the site gets a collector. It needs a credential that may push, so only the owner can choose it."""
+
+from __future__ import annotations
+
+import click
+
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import SettingsError
+from kubefolio.facts.snapshot import ENCRYPTED_FILE
+from kubefolio.scaffold.layout import has_collector
+from kubefolio.scaffold.repository import find_repository
+
+_ABOUT = """
+  CI can't reach your cluster, so the site only has the data that you last saved.
+  A collector, which is a CronJob in your cluster, can push new data every hour, encrypted, to a branch of its own.
+  It needs a token that may push to this repository. Unless you protect the default branch, whoever gets that token
+  could also change your site, and what Argo CD deploys from here, including cluster roles."""
+
+
+def choose_collector(way: str, settings: Settings, snapshot: str, *, asks: bool, is_wanted: bool) -> bool:
+    """Return whether the site has or gets a collector; raise a SettingsError if a wanted one can't work."""
+    if has_collector():
+        if snapshot not in ("", ENCRYPTED_FILE):
+            raise SettingsError("The site's collector only pushes an encrypted snapshot. Leave out --no-encrypt")
+        return True
+    obstacle = _find_obstacle(way, settings, snapshot)
+    if is_wanted and obstacle:
+        raise SettingsError(obstacle)
+    if is_wanted or obstacle or not (asks and settings.sources.kubernetes):
+        return is_wanted
+    click.echo(_ABOUT, err=True)
+    return click.confirm("  Keep the data fresh with a collector?", default=False, err=True)
+
+
+def mention_collector(way: str, settings: Settings, snapshot: str) -> list[Finding]:
+    """Return how to get a collector later, if the site could have one."""
+    if has_collector() or not settings.sources.kubernetes or _find_obstacle(way, settings, snapshot):
+        return []
+    command = f"kubefolio init --deploy {way} --collector"
+    return [Finding("skipped", f"The data gets old until you save it again. To have a CronJob do that: {command}")]
+
+
+def _find_obstacle(way: str, settings: Settings, snapshot: str) -> str:
+    """Return why this site can't have a collector; empty if it can."""
+    if way == "argocd":
+        return "A site that's built in the cluster needs no collector. Leave out --collector"
+    if settings.clusters:
+        return 'The site has several clusters, and each needs its own collector: see "Connect several clusters"'
+    if snapshot != ENCRYPTED_FILE:
+        return "A collector only pushes an encrypted snapshot. Add --encrypt"
+    if not find_repository().url.startswith(("https://", "http://")):
+        return "A collector needs the repository's web address. First run: git remote add origin https://…"
+    return ""
