@@ -31,7 +31,8 @@ from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.pipeline.publish.folders import add_generation, replace_site
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
-from kubefolio.pipeline.publish.record import read_record, write_record
+from kubefolio.pipeline.publish.record import BuildRecord, read_record, write_record
+from kubefolio.pipeline.publish.seal import add_seal, remove_seal
 from kubefolio.pipeline.publish.styles import allow_sources, allow_styles
 from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.pipeline.reading.losses import refuse_worse_site
@@ -222,6 +223,9 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         record = msgspec.structs.replace(sum_up(content), hidden=dotfiles)
         write_record(record, site.parent if into else site)
         pages = len(list_pages(site))
+        remove_seal(site)  # docs/ may have a copy
+        if not into and _is_fit_to_publish(content, record):
+            add_seal(site)
 
     show([Finding("warning", warning) for warning in warnings], err=True)
     if content.left_out.private:
@@ -229,6 +233,15 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
 
         show(list(examine_builders(content.left_out)), err=True)
     return _describe_build(content, settings, pages, into or _locate(folder))
+
+
+def _is_fit_to_publish(content: Content, record: BuildRecord) -> bool:
+    """Return whether a site is public, and no failed source kept the private names from its scan.
+
+    Only --no-strict gets this far with such a source. A plain snapshot lacks the names too, but the owner chose that.
+    """
+    has_lost_names = record.sources_failed and content.edition.names_known != "all"
+    return record.is_public and not has_lost_names
 
 
 def _adapt_to_nginx(policy: Policy, into: Path, *, serves_public_site: bool) -> Policy:
