@@ -84,6 +84,18 @@ class Workshop:
         (self.folder / "Base").write_text(f"FROM scratch\nADD {rootfs.name} /\nRUN python3 -m venv /usr/local\n")
         self.buildah("bud", "--isolation=chroot", "-q", "-f", self.folder / "Base", "-t", "localhost/base", _CACHE)
 
+    def make_busybox(self, tag: str) -> None:
+        """Make an image that has only BusyBox. Like Alpine, it has no Python and no glibc."""
+        rootfs = _CACHE / f"{SUITE}-busybox.tar"
+        if not rootfs.exists():
+            command = ["mmdebstrap", "--variant=extract", "--include=busybox-static", SUITE, f"{rootfs}.new.tar"]
+            subprocess.run(command, check=True, capture_output=True, timeout=_LIMIT_S)
+            Path(f"{rootfs}.new.tar").rename(rootfs)
+        stages = f"FROM scratch AS all\nADD {rootfs.name} /\nFROM scratch\nCOPY --from=all /usr/bin/busybox /bin/\n"
+        folders = 'RUN ["/bin/busybox", "mkdir", "-p", "/tmp", "/dev", "/proc"]\n'
+        (self.folder / "BusyBox").write_text(stages + folders)
+        self.buildah("bud", "--isolation=chroot", "-q", "-f", self.folder / "BusyBox", "-t", tag, _CACHE)
+
     def download_wheels(self) -> None:
         """Download the wheels for the Dockerfile's Python."""
         for name in ("uv", "build", "site", "sbom"):

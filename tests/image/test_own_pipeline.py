@@ -1,9 +1,10 @@
 """A public repository with its own Dockerfile and workflow, changed only as `init --deploy own` says.
 
-The workflow's command runs in a clone, with buildah in place of Docker, and Debian in place of the base images.
+The workflow's commands run in a clone, with buildah in place of Docker, and BusyBox in place of Alpine.
 """
 
 import json
+import os
 import re
 import secrets
 import shlex
@@ -30,15 +31,23 @@ pytestmark = test_image.pytestmark
 KEY = secrets.token_hex(32)
 AUDIT = r'"run_as_non_root": ?(true|false|null)'
 """A weak point, as a snapshot has it."""
+AFTER_INSTALLING = slice(1, None)
+ONLY_THE_IMAGE = slice(-1, None)
 
 
-def run_workflow(computer, shop, runner, key=KEY):
-    """Return the log of the workflow's build, which ends with its exit code. Each step leaves a layer."""
-    step = yaml.safe_load((runner / ".github/workflows/image.yml").read_text())["jobs"]["publish"]["steps"][-1]
-    buildah = shlex.join([*shop.command, "bud", "--layers", *shop.build_options])
-    command = step["run"].replace("docker build", buildah).replace("--push", "")
-    variables = dict.fromkeys(step["env"], key) | {"GITHUB_REPOSITORY": "ann/notes", "GITHUB_SHA": "1"}
-    return computer.run(runner, "sh", "-c", f"{command} 2>&1; echo exit $?", **variables)
+def run_steps(computer, shop, runner, steps=slice(None), key=KEY):
+    """Return the log of the workflow's commands, which ends with the exit code. Each instruction leaves a layer."""
+    job = yaml.safe_load((runner / ".github/workflows/image.yml").read_text())["jobs"]["publish"]
+    buildah = shlex.join([*shop.command, "bud", "--layers", "--pull-never", "--isolation=chroot"])
+    script = [". ../python/bin/activate"]
+    for step in [step for step in job["steps"] if "run" in step][steps]:
+        variables = {name: key if "secrets." in value else value for name, value in step.get("env", {}).items()}
+        exports = "".join(f"export {name}={value}\n" for name, value in variables.items())
+        script.append(f"({exports}{step['run']})".replace("docker build", buildah).replace("--push", ""))
+    for_pip = {name: value for name, value in os.environ.items() if name.startswith("PIP_")}
+    lines = "\n".join(script)
+    command = f"sh -ec {shlex.quote(lines)} 2>&1; echo exit $?"
+    return computer.run(runner, "sh", "-c", command, GITHUB_REPOSITORY="ann/notes", GITHUB_SHA="1", **for_pip)
 
 
 def search(pattern, *folders):
@@ -49,12 +58,10 @@ def search(pattern, *folders):
 
 
 def fetch_page(image, port, folder, path):
-    """Run the image's nginx with the owner's server block, and return a page."""
-    main = "daemon off; pid /tmp/pid; events {} http { access_log off; include conf.d/*.conf; "
-    main += "".join(f"{kind}_temp_path /tmp; " for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-    (image.root / "etc/nginx/nginx.conf").write_text(main + "}")  # Debian's own listens on all addresses
-    command = read_only_command(Image({"User": "101:101"}, image.root), "/usr/sbin/nginx", "-e", "stderr")
-    with running(command, name="the image", log=folder / "nginx.log", ready=partial(listens, port)):
+    """Run the image's web server, and return a page."""
+    server = ("/bin/busybox", "httpd", "-f", "-p", f"{LOOPBACK}:{port}", "-h", "/var/www/notes")
+    command = read_only_command(Image({"User": "101:101"}, image.root), *server)
+    with running(command, name="the image", log=folder / "server.log", ready=partial(listens, port)):
         return urllib3.request("GET", f"http://{LOOPBACK}:{port}/{path}").data
 
 
@@ -64,13 +71,12 @@ def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path
     site, runner, port = tmp_path / "notes", tmp_path / "runner", free_port()
     name = f"x{secrets.token_hex(8)}"  # of a node, an application and a host
     files = write_own_site(site, engine)
-    (site / "Dockerfile").write_text(re.sub(r"FROM \S+", "FROM localhost/base", files["Dockerfile"]))
-    (site / "nginx.conf").write_text(files["nginx.conf"].replace("80", f"{LOOPBACK}:{port}"))
+    (site / "Dockerfile").write_text(files["Dockerfile"].replace("python:3.13-slim", "python:3.10-alpine"))
+    shop.make_busybox("docker.io/library/nginx:stable-alpine")
+    subprocess.run([sys.executable, "-m", "uv", "venv", "--quiet", "--seed", tmp_path / "python"], check=True)
     objects = [thing("v1", "Node", f"/{name}-1"), *release(name, name)]
     objects += release("jellyfin", "jellyfin", host=name, web="jellyfin/jellyfin:10.11.3")
     (tmp_path / "cluster.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
-    shop.pip("wheel", f"--wheel-dir={shop.folder}/wheels", "mkdocs-minify-plugin")
-    shop.download("zensical")
 
     def owner(script):
         return computer.run(site, "sh", "-ec", script, KUBEFOLIO_ALIAS_KEY=KEY)
@@ -83,15 +89,26 @@ def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path
     of_other_tests = search(AUDIT, shop.folder / "store")
     assert {Path(file).name for file in search(AUDIT, site)} == {"private.json"}, "the control"
 
-    log = run_workflow(computer, shop, runner)
+    log = run_steps(computer, shop, runner)
     assert log.endswith("exit 0\n"), log
     image = shop.open("ghcr.io/ann/notes:1", log)
     assert b"10.11.3" in fetch_page(image, port, tmp_path, "cluster/applications/jellyfin/").replace(b"&#46;", b".")
     assert set(search(private, shop.folder / "store", runner)) <= set(of_other_tests)
     assert not re.search(private, image.said + owner("git log --patch"))
 
+    installed = computer.run(runner, tmp_path / "python/bin/pip", "freeze")
+    assert "mkdocs-material==9.7.0" not in installed
+    (runner / "requirements.txt").write_text("mkdocs-material==9.7.0\n")  # a merged update
+    assert run_steps(computer, shop, runner, slice(1)).endswith("exit 0\n")
+    assert "mkdocs-material==9.7.0" in computer.run(runner, tmp_path / "python/bin/pip", "freeze")
+
+    owner("kubefolio build; kubefolio build --private")
+    log = run_steps(computer, shop, site, ONLY_THE_IMAGE)
+    assert "kubefolio-public.txt" in log.splitlines()[-2]
+    assert not log.endswith("exit 0\n")
+
     (runner / "docs/rack.md").write_text(f"# The rack\n\nOpen {name}.hollowpine.net.\n")
-    log = run_workflow(computer, shop, runner)
+    log = run_steps(computer, shop, runner, AFTER_INSTALLING)
     assert "docs/rack.md:3" in log
     assert not re.search(f"{private}|exit 0", log)
-    assert "Set the secret KUBEFOLIO_ALIAS_KEY" in run_workflow(computer, shop, runner, key="")
+    assert "Set the secret KUBEFOLIO_ALIAS_KEY" in run_steps(computer, shop, runner, AFTER_INSTALLING, key="")

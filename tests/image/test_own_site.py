@@ -22,7 +22,7 @@ from tests.model.manifests import deployment, thing
 from tests.real.servers import helm
 from tests.real.servers.registry import running_registry
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import follow_advice, write_own_site
+from tests.scaffold.own_site import write_own_site
 
 pytestmark = test_image.pytestmark
 
@@ -40,8 +40,6 @@ class Pipeline:
     """A site after its pipeline has run."""
 
     site: Path
-    advice: str
-    """What `init --deploy` printed."""
 
     def pull(self, shop, container, **values):
         """Return the image that the chart gives a container, from the registry."""
@@ -94,14 +92,14 @@ def pipeline(request, shop, tmp_path_factory):
         owner("git init --initial-branch=main; git remote add origin https://gitlab.example.net/ann/notes")
         owner("kubefolio init --from ../cluster.yaml --yes; kubefolio review --yes")
         plain = "--no-encrypt" if request.param == "mkdocs" else ""
-        advice = owner(f"kubefolio init --deploy image {plain} --yes --image {registry}/ann/notes")
+        owner(f"kubefolio init --deploy image {plain} --yes --image {registry}/ann/notes")
         owner("kubefolio snapshot")
         owner(f"git init --bare ../origin; git remote set-url origin {home}/origin")
         owner("git add .; git commit --message=site; git push origin main")
         owner(f"kubefolio snapshot --private; git config ci.token {SECRET}; echo {SECRET} >alias-key")
         run_jobs(computer, site, shop, registry)
         owner("git pull origin main")
-        yield Pipeline(site, advice)
+        yield Pipeline(site)
 
 
 def test_no_layer_of_any_stage_has_a_key_a_token_or_a_private_snapshot(pipeline, shop):
@@ -130,11 +128,16 @@ def test_the_builder_has_the_owners_plugins_and_builds_from_a_read_only_clone(pi
     assert "✓ Built" in result.stdout, result.stderr
 
 
-def test_the_owners_own_dockerfile_builds_with_the_line_that_init_printed(pipeline, shop, tmp_path, monkeypatch):
+def test_a_dockerfile_that_mounts_the_key_as_1_8_advised_still_builds(pipeline, shop, tmp_path, monkeypatch):
     subprocess.run(["git", "clone", "--quiet", pipeline.site, tmp_path], check=True)
-    follow_advice(tmp_path, pipeline.advice)
+    (snapshot,) = tmp_path.glob("snapshot.*")
+    build = (
+        "RUN pip install -r vendor/requirements.txt\n"
+        "RUN --mount=type=secret,id=alias-key,mode=0444 KUBEFOLIO_ALIAS_KEY_FILE=/run/secrets/alias-key "
+        f"KUBEFOLIO_EDITION=public kubefolio build --from {snapshot.name}"
+    )
     monkeypatch.setenv("KEY", KEY)
-    text = (tmp_path / "Dockerfile").read_text()
+    text = re.sub(r"RUN \w+ build", build, (tmp_path / "Dockerfile").read_text())
     (tmp_path / "Dockerfile").write_text(re.sub(r"FROM \S+", "FROM localhost/base", text))
     shop.run("bud", *shop.build_options, "--secret=id=alias-key,env=KEY", "--tag=localhost/own", ".", folder=tmp_path)
     assert (shop.open("localhost/own").root / "var/www/notes/cluster/applications/media/index.html").exists()

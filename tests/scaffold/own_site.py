@@ -74,12 +74,23 @@ def write_own_site(folder, engine="mkdocs"):
     return files
 
 
+def read_recipe(printed):
+    """Return the runs of lines that `init` or `doctor` says to add, each with the sentence above it."""
+    runs = re.findall(r"^ +([^+\n]+)\n((?: +\+ .*\n)+)", printed, re.MULTILINE)
+    return {sentence: re.sub(r"(?m)^ +\+ ", "", lines) for sentence, lines in runs}
+
+
 def follow_advice(folder, printed):
-    """Make the changes that `init` or `doctor` printed, as the owner would by hand."""
-    changes = re.findall(r"^  \S ([^\s:]+):(\d*).*\n(?:    - .*\n)?((?:    \+ .*\n)+)", printed, re.MULTILINE)
-    for name, number, added in reversed(changes):
-        file = folder / name
-        lines = file.read_text().splitlines(keepends=True) if file.exists() else []
-        place = slice(int(number) - 1, int(number)) if number else slice(len(lines), None)
-        lines[place] = [re.sub(r"(?m)^    \+ ", "", added)]
-        file.write_text("".join(lines))
+    """Follow the recipe for GitHub in the files that `write_own_site` wrote, as the owner would by hand."""
+    for sentence, lines in read_recipe(printed).items():
+        file = folder / sentence.partition(":")[0]
+        if "begin the job" in sentence:
+            file.write_text(file.read_text().replace("      - uses: actions/checkout@v4\n", lines))
+        elif "under `on:`" in sentence:
+            file.write_text(file.read_text().replace("on: push\n", f"on:\n  push:\n{lines}"))
+        elif "delete what builds the site" in sentence:
+            last_stage = "FROM" + file.read_text().rpartition("FROM")[2]
+            copy = lines.replace("/usr/share/nginx/html", "/var/www/notes")
+            file.write_text(re.sub(r"COPY --from.*\n", copy, last_stage))
+        elif "at the end" in sentence:
+            file.write_text(file.read_text() + lines)

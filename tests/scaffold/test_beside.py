@@ -12,7 +12,6 @@ from benchmarks.facts import read_objects
 from kubefolio.cli import main
 from kubefolio.cli.deploy.add import TargetCluster, add_deploy
 from kubefolio.cli.deploy.argocd import check_application, read_application
-from kubefolio.scaffold.own_build import list_line_changes
 from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import find_repository, name_image
 from tests.model import reach
@@ -164,12 +163,12 @@ def test_the_owner_names_the_image_on_their_own_gitlab():
     assert load("deploy/values.yaml")["image"]["repository"] == "images.example.com/me/notes"
 
 
-def test_ci_installs_included_files_and_what_no_file_names():
+def test_ci_also_installs_what_no_file_names():
     Path("requirements.txt").write_text("kubefolio\n-r docs/more.txt\n")
     Path("docs/more.txt").write_text("glightbox>1\n-r ../requirements.txt\n")
     CliRunner().invoke(main, ["init", "--deploy", "pages", "--engine", "zensical"])
     _comment, _wheel, *lines = Path("vendor/requirements.txt").read_text().splitlines()
-    assert [line.partition("==")[0] for line in lines] == ["glightbox>1", "mkdocs-minify-plugin", "zensical"]
+    assert lines == ["mkdocs-minify-plugin", "zensical"]
 
 
 def test_requirements_of_a_program_or_of_another_python_are_no_obstacle():
@@ -242,19 +241,8 @@ def test_a_shallow_clone_in_the_pod_gets_a_warning():
     assert any("git.depth" in finding.text for finding in add_deploy("argocd", HOST, TargetCluster(), asks=False))
 
 
-def test_the_owner_gets_the_lines_to_change_in_their_own_build():
-    Path("snapshot.json").touch()
-    Path("Dockerfile").write_text("FROM python:3.9-slim\n# mkdocs build\nRUN mkdocs build -s -d /out && ls\n")
-    added = [line.strip() for line in init("image").partition("Dockerfile:1")[2].splitlines() if "+ " in line]
-    assert added == [
-        "+ FROM python:3.13-slim",
-        "+ COPY . .",
-        (
-            "+ RUN pip install -r vendor/requirements.txt"
-            " && KUBEFOLIO_EDITION=public kubefolio build --from snapshot.json"
-            " && mkdir -p /out && cp -R site/. /out && ls"
-        ),
-    ]
+def test_the_owners_own_build_gets_one_warning_beside_ours():
+    assert init("image").count("Your own build in Dockerfile lacks the cluster's data") == 1
 
 
 @pytest.mark.slow
@@ -270,25 +258,6 @@ def test_the_owner_gets_the_lines_to_change_in_their_own_build():
 def test_the_release_takes_no_name_of_something_else(present, name):
     add_deploy("argocd", HOST, TargetCluster(read_objects([present])), asks=False)
     assert read_application().name == read_application().namespace == name
-
-
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [
-        ("uvx zensical build --clean", "install && build"),
-        ("uv sync && uv run --frozen mkdocs build", "uv sync && install && build"),
-        (".venv/bin/mkdocs build -f notes/mkdocs.yml", "(cd notes && install && build)"),
-        ("docker run -v .:/docs zensical/zensical build", "install && build"),
-        (
-            "mkdocs gh-deploy --force",
-            "install && KUBEFOLIO_EDITION=public KUBEFOLIO_FROM=snapshot.json mkdocs gh-deploy --force",
-        ),
-    ],
-)
-def test_a_workflows_build_is_replaced_with_what_starts_it(old, new):
-    Path(".github/workflows/image.yml").write_text(f"- run: {old}")
-    *_, change = list_line_changes(find_repository(), "install && build", "site")
-    assert change.new == f"- run: {new}"
 
 
 def test_an_image_from_a_containerfile_keeps_its_name_to_itself():

@@ -182,7 +182,7 @@ def test_existing_site_only_gets_missing_files(tmp_path: Path, monkeypatch: pyte
     before = (tmp_path / "mkdocs.yml").read_text()
     for deploy in ("pages", "pages"):
         done = CliRunner().invoke(main, ["init", "--deploy", deploy])
-        assert (tmp_path / "vendor/requirements.txt").read_text().endswith(".whl\nmkdocs-material\n")
+        assert (tmp_path / "vendor/requirements.txt").read_text().endswith(".whl\n")
     assert "Everything is there" in done.output
     git = ("git", "remote", "add", "origin", "git@gitlab.com:ann/site.git")
     subprocess.run(git, check=True)

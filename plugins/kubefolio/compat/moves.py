@@ -216,6 +216,7 @@ MOVED_MODULES = {
     "rendering.portfolio._blank": "rendering.portfolio.written",
     "scaffold._pipelines": "scaffold.existing_pipelines",
     "scaffold.blocked": "privacy.blocked",
+    "scaffold.key_passing": "compat.key_passing",
     "scaffold.missing": "scaffold.missing_packages",
     "settings": "config.settings",
     "site_files": "pipeline.own_pages.written",
@@ -298,6 +299,9 @@ MOVED_NAMES = {
     },
     "cli.deploy": {
         "cli.deploy.files": "COMMIT",
+    },
+    "cli.deploy.own_pipeline": {
+        "compat.own_build": "describe_line_changes",
     },
     "cli.options": {
         "compat.environment": "put",
@@ -542,6 +546,12 @@ MOVED_NAMES = {
     "scaffold.deploy": {
         "compat.deploy": "APPLICATION FILES GITHUB_PAGES GITLAB_CI PAGES VALUES build_deploy write_deploy",
         "scaffold.packages": "read_own_requirements",
+    },
+    "scaffold.own_build": {
+        "compat.own_build": "LineChange list_line_changes read_build_stages",
+    },
+    "scaffold.packages": {
+        "compat.requirements": "copy_own_requirements",
     },
     "scaffold.values": {
         "compat.deploy": "APPLICATION VALUES",

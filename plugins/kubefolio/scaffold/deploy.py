@@ -7,10 +7,18 @@ from dataclasses import field, replace
 from pathlib import Path
 
 from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.files import write_together
 from kubefolio.core.frozen import frozen
 from kubefolio.scaffold import layout, vendor
-from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_lock, render_requirements
+from kubefolio.scaffold.packages import (
+    REQUIREMENTS,
+    find_requirements,
+    list_own_package_files,
+    read_lock,
+    refuse_unfit_requirements,
+    render_requirements,
+)
 from kubefolio.scaffold.pipelines import render_pipelines
 from kubefolio.scaffold.record import RECORD, Record, digest_of, encode_record, read_record
 from kubefolio.scaffold.release import choose_image, name_release
@@ -52,6 +60,7 @@ def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool 
     repository = find_repository()
     repository = replace(repository, url=repository.url or _guess_remote(repository.root))
     wheel_path, wheel = vendor.pack_wheel()
+    refuse_unfit_requirements(for_image=collects or way in WITH_CHART)
     requirements = render_requirements(wheel_path, wheel)
 
     texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")), snapshot, collects=collects)
@@ -70,8 +79,13 @@ def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool 
     files = {path: text.encode() for path, text in texts.items()}
     files[wheel_path] = wheel
     if collects or way in WITH_CHART or Path(vendor.CHART).exists():
-        files |= vendor.copy_chart(wheel + requirements.encode() + _foresee_dockerfile(files))
+        files |= vendor.copy_chart(wheel + requirements.encode() + _read_own_packages() + _foresee_dockerfile(files))
     return files
+
+
+def _read_own_packages() -> bytes:
+    """Return the owner's requirements, as the builder's image installs them."""
+    return "".join(map(layout.read_if_there, list_own_package_files())).encode()
 
 
 def _foresee_dockerfile(files: dict[str, bytes]) -> bytes:
@@ -83,16 +97,22 @@ def _foresee_dockerfile(files: dict[str, bytes]) -> bytes:
 
 
 def is_up_to_date(wheel: Path) -> bool:
-    """Return whether `vendor/` is from after the last change to the site's requirements and Dockerfile."""
+    """Return whether `vendor/` is from after the last change to the site's plugins, and to its builder's image."""
     content = wheel.read_bytes()
     requirements = layout.read_if_there(find_requirements())
     if requirements != render_requirements(wheel.as_posix(), content):
         return False
     dockerfile = layout.read_if_there(layout.find_builder_dockerfile())
     chart = layout.read_if_there(f"{vendor.CHART}/Chart.yaml")
-    if not (chart and dockerfile):
+    if not (chart and dockerfile and _is_built_in_pod()):
         return True
-    return vendor.name_contents(content + requirements.encode() + dockerfile.encode()) in chart
+    return vendor.name_contents(content + requirements.encode() + _read_own_packages() + dockerfile.encode()) in chart
+
+
+def _is_built_in_pod() -> bool:
+    """Return whether the builder's image builds a site. A collector runs it too, but needs none of the owner's pins."""
+    values = read_config(Path(layout.find_values()))
+    return layout.has_second_release() or (bool(values) and values.get("mode", "live") == "live")
 
 
 def _guess_remote(root: Path) -> str:

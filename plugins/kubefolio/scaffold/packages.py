@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import cache
 from hashlib import sha256
 from importlib import metadata
 from pathlib import Path
@@ -12,36 +13,66 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_options
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset
 from kubefolio.core.text import read_text
+from kubefolio.scaffold.own_packages import OwnPackages, find_own_packages
 from kubefolio.scaffold.record import read_record
 from kubefolio.scaffold.requirements import Line, contradict, find_own_lines, merge_requirements, split_lines
 
 REQUIREMENTS = "requirements.txt"
-_COPY = "vendor/requirements.txt"
-_OWN_FILES = ("docs/requirements.txt", "requirements-docs.txt", REQUIREMENTS)
-"""The first that exists is the site's. Beside it, `requirements.txt` belongs to a program."""
+_BESIDE_OWN = "vendor/requirements.txt"
 _CONFIG = Path("mkdocs.yml")
-_INCLUDE = re.compile(r"(?:-r|-c|--requirement|--constraint)[= ]?([^:\s]+)")
 _LOCAL = re.compile(r"((-e|--editable)[= ]?)?([./]|file:|[\w-]+/)|\S+ ?@ ?file:")
 _PASSWORD = re.compile(r"https?://[^/\s$]+@")
 
 
 def find_requirements() -> str:
-    """Return the file that CI installs. The owner's own stays as it is: their pipeline reads it."""
+    """Return the file with which CI installs kubefolio. The owner's own stays as it is: their pipeline reads it."""
     if any(line.is_vendored for line in _read_lines(Path(REQUIREMENTS))):
         return REQUIREMENTS
-    return _COPY if any(Path(path).exists() for path in (*_OWN_FILES, _COPY)) else REQUIREMENTS
+    return _BESIDE_OWN if find_own_packages() or Path(_BESIDE_OWN).exists() else REQUIREMENTS
+
+
+def _find_own_packages() -> OwnPackages | None:
+    """Return the owner's packages, unless they're in the `requirements.txt` that kubefolio wrote."""
+    return find_own_packages() if find_requirements() == _BESIDE_OWN else None
+
+
+def list_install_commands(*, only_site_folder: bool = False) -> list[str]:
+    """Return the commands that install the owner's packages and then kubefolio, from the site's folder.
+
+    pip keeps each installed version that kubefolio can run with, so the owner's files decide whenever CI runs.
+    """
+    own = _find_own_packages()
+    ours = f"pip install -r {find_requirements()}"
+    if not own or (only_site_folder and own.is_above_site):
+        return [ours]
+    return [*own.list_commands(), ours]
+
+
+def list_own_package_files() -> list[str]:
+    """Return the owner's files in the site's folder that those commands read."""
+    own = _find_own_packages()
+    return [file.as_posix() for file in own.read_files()] if own and not own.is_above_site else []
 
 
 def render_requirements(wheel_path: str, wheel: bytes) -> str:
-    """Return the content of that file; raise a SettingsError if pip couldn't install it."""
+    """Return the content of kubefolio's file; raise a SettingsError if it can't run with the owner's versions."""
     ours = [Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
     if find_requirements() == REQUIREMENTS:
-        return merge_requirements([*read_lock(), *ours], _add_used(read_own_requirements()))
-    own = _add_used(copy_own_requirements())
-    if not any(line.lacks_hash for line in own):  # otherwise pip finds versions that suit the owner's packages too
-        ours = [*read_lock(), *ours]
-    header = "# Written by `kubefolio init --deploy`. Change your own requirements, then run it again.\n"
-    return header + merge_requirements(ours, own)
+        added = read_own_requirements()
+        return merge_requirements([*read_lock(), *ours], [*added, *_list_lacking(added)])
+    refuse_unfit_requirements(for_image=False)
+    packages = _find_own_packages()
+    own = packages.list_lines() if packages else []
+    lacking = [Line(line.package) for line in _list_lacking(own)]  # a version would undo a pin that they add later
+    has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
+    # Such a file names all that it installs, so we can lock the rest. The builder can't read one above the site.
+    if has_all_hashes and list_own_package_files():
+        named = {line.package for line in own}
+        ours = [*(line for line in read_lock() if line.package not in named), *ours]
+    else:
+        ours = [Line(f"./{wheel_path}"), *lacking]
+    header = "# Written by `kubefolio init --deploy`. Install it after your own requirements, whose versions stay.\n"
+    return header + "".join(f"{line.text}\n" for line in ours)
 
 
 def read_lock() -> list[Line]:
@@ -56,45 +87,56 @@ def read_own_requirements() -> list[Line]:
     return find_own_lines(_read(Path(REQUIREMENTS)), locked.union(read_record().requirements))
 
 
-def copy_own_requirements() -> list[Line]:
-    """Return the lines of the owner's own file and of those that it includes, or raise a SettingsError."""
-    if find_requirements() != _COPY:
-        return []
-    files = [file for file in map(Path, _OWN_FILES) if file.exists()][:1]
-    lines = []
-    for file in files:  # grows with each included file
-        for line in _read_lines(file):
-            if include := _INCLUDE.fullmatch(line.requirement):
-                included = (file.parent / include[1]).resolve()
-                if not included.is_file():
-                    raise SettingsError(f"{file}: there's no file {include[1]}. Correct the path")
-                if included not in files:
-                    files.append(included)
-            elif line.requirement and line.package != "kubefolio":
-                _refuse_unfit(line, file)
-                lines.append(line)
-    return list(dict.fromkeys(lines))
+def refuse_unfit_requirements(*, for_image: bool) -> None:
+    """Raise a SettingsError if CI couldn't install the owner's requirements, or kubefolio can't run with them."""
+    own = _find_own_packages()
+    for file, lines in own.read_files().items() if own else ():
+        for line in lines:
+            _refuse_other_version(line, file)
+            if for_image:
+                _refuse_in_image(line, file)
 
 
-def _refuse_unfit(line: Line, file: Path) -> None:
+def _refuse_in_image(line: Line, file: Path) -> None:
     if _PASSWORD.search(line.requirement):
         raise SettingsError(f"{file}: a URL has a password, which would be in the image. Put a wheel into vendor/")
     if _LOCAL.match(line.requirement) and not re.fullmatch(r"(\./)?vendor/[^/]+\.whl", line.requirement):
         raise SettingsError(f"{file}: {line.requirement} isn't in the image. Name its Git URL, or a wheel in vendor/")
-    if ";" in line.requirement:  # it may be for another Python or system
-        return
-    for needed in map(Line, metadata.requires("kubefolio") or ()):
-        is_needed = "extra ==" not in needed.text or needed.package == "zensical"
-        if is_needed and contradict(line, needed):
-            wanted = f"{needed.package}{needed.versions}"
-            raise SettingsError(f"{file}: has {line.requirement}, but kubefolio needs {wanted}. Change that line")
 
 
-def _add_used(own: list[Line]) -> list[Line]:
-    """Return the owner's lines, followed by the packages that the site uses and no line names."""
+def _refuse_other_version(line: Line, file: Path) -> None:
+    is_conditional = ";" in line.requirement  # it may be for another Python or system
+    if not is_conditional and (needed := _find_contradicted(line)):
+        raise SettingsError(f"{file}: has {line.requirement}, but kubefolio needs {needed}. Change that line")
+
+
+def list_replaced_packages() -> list[str]:
+    """Return the packages in the owner's lock file that CI replaces, since kubefolio can't run with their versions."""
+    own = _find_own_packages()
+    locked = own.list_locked() if own else []
+    fitting = {line.package for line in locked if not _find_contradicted(line)}  # each Python may have its own
+    return sorted({line.package for line in locked} - fitting)
+
+
+def _find_contradicted(line: Line) -> str:
+    """Return the requirement of kubefolio's that a line rules out; empty if there's none."""
+    for needed in _read_needed():
+        if contradict(line, needed):
+            return f"{needed.package}{needed.versions}"
+    return ""
+
+
+@cache
+def _read_needed() -> list[Line]:
+    lines = map(Line, metadata.requires("kubefolio") or ())
+    return [line for line in lines if "extra ==" not in line.text or line.package == "zensical"]
+
+
+def _list_lacking(own: list[Line]) -> list[Line]:
+    """Return the packages that the site uses and no line names, in the versions on this computer."""
     named = {"kubefolio", *(line.package for line in (*own, *read_lock()))}
     used = map(Line, sorted(set(_list_used())))
-    return [*own, *(line for line in used if line.package not in named)]
+    return [line for line in used if line.package not in named]
 
 
 def _list_used() -> Iterator[str]:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import shlex
+from functools import partial
 from pathlib import Path
+from textwrap import indent
 from typing import Any
 
 import jinja2
@@ -14,7 +16,7 @@ from kubefolio.core.files import package_path
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.scaffold import layout
-from kubefolio.scaffold.packages import find_requirements
+from kubefolio.scaffold.packages import find_requirements, list_install_commands, list_own_package_files
 from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository
 
@@ -28,6 +30,7 @@ _TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
     keep_trailing_newline=True,
 )
 _TEMPLATES.filters["shell"] = shlex.join
+_TEMPLATES.filters["added"] = partial(indent, prefix="+ ")
 
 
 def render_pipelines(
@@ -37,8 +40,24 @@ def render_pipelines(
 
     `snapshot` replaces its present one. `collects` is for a site that has or gets a collector.
     """
-    config = read_config(Path("mkdocs.yml"))
-    context: dict[str, Any] = {
+    context = _describe_site(way, repository, settings, snapshot, collects=collects)
+    files = {}
+    for path, name in _choose_templates(way, repository, collects=collects).items():
+        files[path] = _TEMPLATES.get_template(f"{name}.j2").render(context, path=path)
+    return files
+
+
+def render_own_steps(repository: Repository, settings: Settings, **about_owner: object) -> str:
+    """Return the recipe for the owner's pipeline, which has the steps of ours for Pages."""
+    context = _describe_site("own", repository, settings, "", collects=layout.has_collector())
+    return _TEMPLATES.get_template("recipe.j2").render(context, **about_owner)
+
+
+def _describe_site(
+    way: str, repository: Repository, settings: Settings, snapshot: str, *, collects: bool
+) -> dict[str, Any]:
+    """Return the variables of all templates."""
+    return {
         "way": way,
         "repository": repository,
         "locate": repository.locate,
@@ -46,20 +65,24 @@ def render_pipelines(
         "collects": collects,
         "collector_branch": name_branch(repository.folder),
         "requirements": find_requirements(),
+        "install": list_install_commands(),
+        "builder_install": list_install_commands(only_site_folder=True),
+        "own_package_files": list_own_package_files(),
         "script": repository.locate(_SCRIPT),
         "builder_dockerfile": layout.find_builder_dockerfile(),
         "site_dockerfile": layout.find_site_dockerfile(),
         "build": name_build(settings, snapshot),
         "snapshots": list_snapshots(settings, snapshot),
         "needs_key": needs_key(settings, snapshot),
-        "site_dir": str(config.get("site_dir") or "site"),
+        "site_dir": find_site_dir(),
         "draws_cards": "social" in _name_plugins(),
         "stage": _choose_stage(repository),
     }
-    files = {}
-    for path, name in _choose_templates(way, repository, collects=collects).items():
-        files[path] = _TEMPLATES.get_template(f"{name}.j2").render(context, path=path)
-    return files
+
+
+def find_site_dir() -> str:
+    """Return the folder that a build writes to, from the site's folder."""
+    return Path(str(read_config(Path("mkdocs.yml")).get("site_dir") or "site")).as_posix()
 
 
 def _find_image_values(way: str, *, collects: bool) -> str:

@@ -17,13 +17,14 @@ from kubefolio.cli.deploy.encrypt import choose_snapshot, remove_plain, save_enc
 from kubefolio.cli.deploy.files import (
     check_encryption,
     check_history,
+    check_locked_versions,
     check_pipeline,
     check_settings,
     find_way,
     find_way_of_ci,
 )
 from kubefolio.cli.deploy.offer_collector import choose_collector, mention_collector
-from kubefolio.cli.deploy.own_pipeline import check_own_pipeline, describe_line_changes
+from kubefolio.cli.deploy.own_pipeline import find_mistakes, show_recipe, warn_of_other_builds
 from kubefolio.cli.deploy.prepare import choose_registry
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
@@ -170,7 +171,8 @@ def add_deploy(
     about_collector = _describe_collector(collector_files)
     if not asks:
         about_collector += mention_collector(way, settings, snapshot)
-    return [_summarize(way, changes, settings), *snapshot_findings, *about_collector, *warnings]
+    recipe = list(show_recipe(settings)) if way == "own" else []
+    return [_summarize(way, changes, settings), *snapshot_findings, *about_collector, *warnings, *recipe]
 
 
 def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes: Changes) -> Iterator[Finding]:
@@ -184,6 +186,7 @@ def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes
     yield from check_history(settings)
     yield from check_pipeline(way)
     yield from check_settings(settings)
+    yield from check_locked_versions()
     yield from _describe_kept(changes)
     yield from _describe_own_build(way, settings)
 
@@ -341,12 +344,12 @@ def _check_data(way: str, settings: Settings) -> Iterator[Finding]:
 
 
 def _describe_own_build(way: str, settings: Settings) -> Iterator[Finding]:
-    """Yield the lines to change in the owner's own Dockerfile or pipeline."""
+    """Yield what's wrong with the owner's own Dockerfile or pipeline, apart from what the recipe mends."""
     if way != "own" and find_way_of_ci() == "own":  # this run is about the private site
         return
     if way != "own":
-        yield from describe_line_changes(settings, "if you keep your own build, change this line")
+        yield from warn_of_other_builds()
         return
     if find_way_of_ci() != "own":
         yield Finding("warning", f"The files of --deploy {find_way()} are still here. Delete those that you don't use")
-    yield from (finding for finding in check_own_pipeline(settings) if finding.level != "ok")
+    yield from find_mistakes(settings)

@@ -15,7 +15,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.scaffold.deploy import WITH_CHART
 from kubefolio.scaffold.layout import find_pipeline, find_values
 from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
-from kubefolio.scaffold.packages import copy_own_requirements
+from kubefolio.scaffold.packages import refuse_unfit_requirements
 from kubefolio.scaffold.record import RECORD
 from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import Repository, find_repository
@@ -35,7 +35,7 @@ def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
     repository = find_repository()
     if not re.fullmatch(r"[\w.][\w./-]*", repository.folder, re.ASCII):
         raise SettingsError(f"CI can't use the folder {repository.folder}. Rename it, with letters, digits and -")
-    copy_own_requirements()
+    refuse_unfit_requirements(for_image=way in WITH_CHART)
     if way not in WITH_CHART:
         return ""
     if Path(find_values()).exists():

@@ -1,4 +1,4 @@
-"""Change the lines of the owner's Dockerfile and pipeline, so that the site's build gets the alias key."""
+"""Released as `scaffold.key_passing`: change the owner's lines, so that the site's build gets the alias key."""
 
 from __future__ import annotations
 
