@@ -13,6 +13,7 @@ from typing import Any
 
 from kubefolio.config.overrides import OVERRIDES, Overrides
 from kubefolio.core.errors import SettingsError
+from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.dump_files import is_dump
 from kubefolio.sources.kubernetes.kubeconfig import list_context_names
@@ -133,7 +134,7 @@ def find_source(text: str, options: Mapping[str, Any]) -> tuple[str, str]:
         return "kubernetes", text
     if is_dump(path):
         return "dump", str(path)
-    if path.exists():
+    if path.exists() or path.name == ENCRYPTED_FILE:  # that one may only be on a collector's branch
         return ("gitops" if path.is_dir() else "snapshot"), str(path)
     if re.fullmatch(r"[\w-]+/[\w.-]+", text):
         return "gitops", f"https://github.com/{text}"

@@ -13,6 +13,7 @@ from kubefolio.config.settings import SourcesSettings
 from kubefolio.core.files import write_together
 from kubefolio.scaffold.layout import collector_release, find_values
 from kubefolio.scaffold.placement import Placement
+from kubefolio.scaffold.record import RECORD, encode_record, read_record
 from kubefolio.scaffold.release import choose_image, name_release, name_second_release
 from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.routing import Routing
@@ -35,7 +36,9 @@ def add_collector(target: Target) -> list[str]:
         if copied := {key: first[key] for key in _FOR_PODS if key in first}:
             texts[find_values()] += yaml.safe_dump(copied, sort_keys=False)
     added = [path for path in texts if not Path(path).exists()]
-    write_together({Path(path): texts[path].encode() for path in added})
+    record = read_record()  # with the URL in it, these files follow a changed remote
+    record = msgspec.structs.replace(record, repository=record.repository or repository.url)
+    write_together({RECORD: encode_record(record)} | {Path(path): texts[path].encode() for path in added})
     return added
 
 
