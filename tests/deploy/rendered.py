@@ -53,6 +53,7 @@ VARIANTS: dict[str, Manifest] = {
     "image": {**EXAMPLE, "mode": "image"},
     "image with an ingress": {**EXAMPLE, **INGRESS, "mode": "image"},
     "collector": COLLECTOR,
+    "collector of a site": {**COLLECTOR, "collector": {**COLLECTOR["collector"], "public": {}, "site": "docs"}},
     "collector with cilium": {**COLLECTOR, **CILIUM},
 }
 """Name → the owner's values."""

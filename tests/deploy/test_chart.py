@@ -148,6 +148,15 @@ def test_the_collector_container_with_the_token_cannot_push(rendered: Rendered) 
     assert push["snapshot"]["readOnly"] is True
 
 
+def test_a_sites_collector_pushes_from_a_container_without_the_token_or_the_clone(rendered: Rendered) -> None:
+    (job,) = workloads_of(rendered["collector of a site"])
+    fetch, collect, push = (mounts_of(one) for one in containers_of(job))
+    assert fetch.keys() == {"site", "snapshot", "push-tmp", "git-push"}
+    assert collect.keys() == {"site", "snapshot", "collect-tmp", "token", "aliases", "git-read"}
+    assert push.keys() == {"snapshot", "push-tmp", "git-push"}
+    assert collect["site"]["readOnly"] is True
+
+
 def test_the_collector_has_no_concurrent_runs_and_a_deadline(rendered: Rendered) -> None:
     (job,) = workloads_of(rendered["collector"])
     assert job["spec"]["concurrencyPolicy"] == "Forbid"
@@ -225,6 +234,8 @@ MISTAKES: list[tuple[Manifest, str]] = [
     ({"image": {}}, "image.repository:"),
     ({**COLLECTOR, "image": {}}, "image.repository:"),
     ({**COLLECTOR, "collector": {"repository": "https://git.example.net/me/snapshots"}}, "collector.cluster:"),
+    ({**COLLECTOR, "collector": {**COLLECTOR["collector"], "site": "."}}, "collector.public:"),
+    ({**COLLECTOR, "collector": {**COLLECTOR["collector"], "site": "$(id)"}}, "/collector/site"),
 ]
 
 

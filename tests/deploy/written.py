@@ -18,17 +18,22 @@ _SNAPSHOTS = {".": "snapshot.json", "notes": "snapshot.age"}
 def render_all():
     """Return the files of every way, host and folder, by names such as `github-image-notes-Dockerfile`."""
     files = {}
-    for host, way, folder in product(("github", "gitlab"), ("argocd", "image", "pages"), _PLUGINS):
+    ways = ("argocd", "image", "pages", "image-collector", "pages-collector", "own-collector")
+    for host, variant, folder in product(("github", "gitlab"), ways, _PLUGINS):
+        way, _, collector = variant.partition("-")
+        snapshot = "snapshot.age" if collector else _SNAPSHOTS[folder]
         repository = Repository(f"https://{host}.com/me/site", folder, is_gitlab=host == "gitlab")
         with tempfile.TemporaryDirectory() as root:
             site = Path(root, folder)
             site.mkdir(exist_ok=True)
             (site / "mkdocs.yml").write_text(f"plugins: {_PLUGINS[folder]}")
             with chdir(site):
-                written = render_pipelines(way, repository, Settings(history="history.jsonl"), _SNAPSHOTS[folder])
+                written = render_pipelines(
+                    way, repository, Settings(history="history.jsonl"), snapshot, collects=bool(collector)
+                )
         for path, text in written.items():
             if text not in files.values():
-                files[f"{host}-{way}-{repository.slug}-{Path(path).name}"] = text
+                files[f"{host}-{variant}-{repository.slug}-{Path(path).name}"] = text
     return files
 
 

@@ -1,10 +1,11 @@
-"""Git's own HTTP backend at `https://git.example.net`, inside the tests' network namespace."""
+"""Git's own HTTP backend: on loopback, or at `https://git.example.net` inside the tests' network namespace."""
 
 from __future__ import annotations
 
 import os
 import ssl
 import subprocess
+from base64 import b64decode
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -75,6 +76,20 @@ def running_git_server(directory: Path) -> Iterator[GitServer]:
         yield server
 
 
+@contextmanager
+def running_code_host(root: Path, token: str) -> Iterator[str]:
+    """Serve the bare repositories in a folder on loopback, and yield the address. A push needs the token."""
+
+    def ask(request: Request) -> Answer:
+        account = b64decode(request.headers.get("authorization", "").removeprefix("Basic ")).decode()
+        if "git-receive-pack" in request.path and account.partition(":")[2] != token:
+            return Answer(401, b"", (("WWW-Authenticate", 'Basic realm="git"'),))
+        return _ask_backend(root, request, REMOTE_USER="ann")
+
+    with serving(ask, Faults()) as url:
+        yield url
+
+
 def _write(file: Path, content: str | KubeObject | list[KubeObject] | None) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     if content is None:
@@ -87,8 +102,8 @@ def _write(file: Path, content: str | KubeObject | list[KubeObject] | None) -> N
         file.write_text(yaml.safe_dump(content))
 
 
-def _ask_backend(root: Path, request: Request) -> Answer:
-    """Answer a request through CGI."""
+def _ask_backend(root: Path, request: Request, **more: str) -> Answer:
+    """Answer a request through CGI, with more variables."""
     path, _, query = request.path.partition("?")
     variables = {
         "GIT_PROJECT_ROOT": str(root),
@@ -101,7 +116,7 @@ def _ask_backend(root: Path, request: Request) -> Answer:
         "HTTP_CONTENT_ENCODING": request.headers.get("content-encoding", ""),
     }
     command = [find_program("git"), "http-backend"]
-    output = subprocess.run(command, input=request.body, env=variables, capture_output=True, check=False).stdout
+    output = subprocess.run(command, input=request.body, env=variables | more, capture_output=True, check=False).stdout
     head, _, body = output.partition(b"\r\n\r\n")
     headers = dict(line.split(": ", 1) for line in head.decode().splitlines())
     status = headers.get("Status", "200").split()[0]

@@ -1,0 +1,123 @@
+"""A build takes the newer of the committed snapshot and the collector's, and the days of both histories."""
+
+import os
+import time
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+import time_machine
+from click.testing import CliRunner
+
+from kubefolio.cli import main
+from kubefolio.cli.options import CONFIG
+from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
+from kubefolio.core.files import find_asset
+from kubefolio.facts.past.history import unfold
+from kubefolio.facts.past.history_file import decode_lines, encode_lines
+from kubefolio.facts.past.merging import merge_histories
+from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.recording.history import read_lines
+from tests.privacy.releases import release
+from tests.privacy.test_encrypted_snapshot import KEY, OTHER_KEY, VARIABLE, commit, site, write_cluster  # noqa: F401
+from tests.scaffold.test_beside import git
+
+pytestmark = pytest.mark.usefixtures("own_cache")
+
+BRANCH = "refs/remotes/origin/snapshots/site"
+FIRST_DAY = datetime(2027, 1, 4, 12, tzinfo=UTC)
+
+
+def run(*arguments, day, code=0):
+    with time_machine.travel(FIRST_DAY + timedelta(days=day)):
+        write_cluster(*release("jellyfin", "jellyfin", web=f"jellyfin/jellyfin:10.11.{day}"))
+        os.utime("../dump.json", (time.time(), time.time()))  # a dump is as old as its file
+        result = CliRunner().invoke(main, arguments, catch_exceptions=False)
+    assert result.exit_code == code, result.output
+    return result.output
+
+
+def collect(day, code=0):
+    """Do what the collector's containers do, and fetch the result."""
+    volume = Path("../volume").resolve()
+    volume.mkdir(exist_ok=True)
+    (volume / "history.jsonl").unlink(missing_ok=True)
+    with override(history=str(volume / "history.jsonl")):
+        said = run("snapshot", str(volume / "snapshot.age"), day=day, code=code)
+    if not code:
+        git("init", "../branch")
+        Path("../branch/snapshot.age").write_bytes((volume / "snapshot.age").read_bytes())
+        git("-C", "../branch", "add", ".")
+        git("-C", "../branch", "commit", "--message=facts")
+        git("fetch", "../branch", f"+HEAD:{BRANCH}")
+    return said
+
+
+def read_days():
+    """Return the day of the facts that a build shows, and those of its history."""
+    with override(sources=["snapshot.age"]):
+        edition = read_site(load_settings(CONFIG), FIRST_DAY + timedelta(days=9))
+    days = [(state.at.date() - FIRST_DAY.date()).days for state in edition.clusters[0].past]
+    return (edition.facts.observed_at.date() - FIRST_DAY.date()).days, days
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_the_newer_snapshot_counts_and_no_day_is_lost():
+    run("snapshot", "snapshot.age", day=0)
+    collect(1)
+    assert read_days() == (1, [0, 1])
+    run("snapshot", "snapshot.age", day=2)
+    assert read_days() == (2, [0, 1, 2])
+    collect(3)
+    Path("history.jsonl").unlink()
+    assert read_days() == (3, [0, 1, 2, 3])
+    Path("snapshot.age").unlink()
+    assert read_days() == (3, [0, 1, 2, 3])
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_the_committed_history_gets_nothing_from_the_collector():
+    run("snapshot", "snapshot.age", day=0)
+    commit()
+    collect(1)
+    run("build", "--from", "snapshot.age", day=1)
+    assert git("status", "--porcelain") == ""
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_a_collector_with_another_key_pushes_nothing(monkeypatch):
+    run("snapshot", "snapshot.age", day=0)
+    monkeypatch.setenv(VARIABLE, OTHER_KEY)
+    assert "another alias key" in collect(1, code=3)
+    assert not Path("../volume/snapshot.age").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_a_new_key_keeps_the_collectors_days(monkeypatch, tmp_path):
+    """Takes the guide's steps."""
+    run("snapshot", "snapshot.age", day=0)
+    collect(1)
+    Path("snapshot.age").write_bytes(Path("../branch/snapshot.age").read_bytes())
+    (tmp_path / "old-key").write_text(KEY)
+    monkeypatch.delenv(VARIABLE)
+    run("review", "--yes", "--old-key", str(tmp_path / "old-key"), day=2)
+    run("snapshot", "snapshot.age", day=2)
+    assert "git push origin --delete snapshots/site" in run("build", "--from", "snapshot.age", day=2, code=1)
+    git("update-ref", "-d", BRANCH)
+    Path("../volume/snapshot.age").unlink()
+    collect(3)
+    assert read_days() == (3, [0, 1, 2, 3])
+
+
+@pytest.mark.parametrize("cut", [1, 7, 20])
+def test_merging_a_history_with_its_own_beginning_changes_no_state(cut):
+    lines = read_lines(find_asset("example-history.jsonl", "examples/homelab/history.jsonl"))
+    merged = lines
+    for _ in range(2):  # as in each run of a collector
+        merged = list(decode_lines(encode_lines(merge_histories([merged, lines[:cut]])), "merged"))
+    assert list(unfold(merged)) == list(unfold(lines))

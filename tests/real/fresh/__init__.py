@@ -1,0 +1,1 @@
+"""A site that CI builds, with a collector that keeps its data fresh."""

@@ -1,0 +1,215 @@
+"""A month of a site that CI builds. Nobody runs `kubefolio snapshot`, and the served site still follows the cluster."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime, timedelta
+
+import pytest
+import urllib3
+import yaml
+
+from kubefolio.config.settings import Settings
+from kubefolio.pipeline.read import read_site
+from tests.model.manifests import thing
+from tests.real.fresh.parties import TOKEN, Collector, Laptop, Runner, World, publish_extension
+from tests.real.servers.definitions import build_crds
+from tests.real.servers.git import running_code_host
+from tests.real.test_init_deploy import HOST
+from tests.scaffold.own_site import follow_advice, write_own_site
+
+DAYS = 30
+NEW_NODE = "loft-optiplex-7"
+IMAGES = {
+    "jellyfin": "jellyfin/jellyfin:10.11.0",
+    "qbittorrent": "linuxserver/qbittorrent:5.1.2",
+    "miniflux": "miniflux/miniflux:2.2.13",
+}
+WORKFLOWS = {"own": ".github/workflows/image.yml", "pages": ".github/workflows/site.yml"}
+
+
+def node(name):
+    return thing("v1", "Node", f"/{name}", status={"conditions": [{"type": "Ready", "status": "True"}]})
+
+
+def application(name):
+    labels = {"app": name}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "web", "image": IMAGES[name]}]}}
+    spec = {"selector": {"matchLabels": labels}, "template": pod}
+    status = {"replicas": 1, "readyReplicas": 1}
+    tracked = {"argocd.argoproj.io/tracking-id": f"{name}:apps/Deployment:{name}/{name}"}
+    source = {"repoURL": "https://github.com/ann/infra", "path": name}
+    deployed = {"project": "default", "source": source, "destination": {"name": "in-cluster", "namespace": name}}
+    synced = {"sync": {"status": "Synced"}, "health": {"status": "Healthy"}}
+    return [
+        thing("v1", "Namespace", f"/{name}"),
+        thing("apps/v1", "Deployment", f"{name}/{name}", spec, status=status, annotations=tracked),
+        thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", deployed, status=synced),
+    ]
+
+
+def list_steps(said):
+    """Return the commands that end a command's output."""
+    return [re.split("   +", line.strip())[0] for line in re.split("  Next[:\n]", said)[-1].splitlines()]
+
+
+class _Month:
+    """The owner's site, and what happens to it."""
+
+    def __init__(self, world, url, way, serve_site):
+        self.world = world
+        self.laptop = Laptop(world, world.folder / "notes")
+        self.site = self.laptop.site
+        self._write_site(url, way)
+        follow_advice(self.site, self.laptop.run(f"kubefolio init --from - --deploy {way} --collector --hook --yes"))
+        self.laptop.run("kubefolio review --yes")
+        for step in list_steps(self.doctor()):
+            self.laptop.run(step, stdin=f"{TOKEN}\n")
+        self.collector = Collector(world, self.site)
+        self.runner = Runner(world, url, self.laptop.read_key(), WORKFLOWS[way])
+        self.served = world.folder / "served"
+        self.served.mkdir()
+        self.url = serve_site(self.served).url
+
+    def _write_site(self, url, way):
+        files = write_own_site(self.site)
+        config = yaml.safe_load(files["mkdocs.yml"]) | {"site_url": f"https://{HOST}/", "plugins": ["search"]}
+        (self.site / "mkdocs.yml").write_text(yaml.safe_dump(config))
+        (self.site / "requirements.txt").write_text("mkdocs-material\npage-stamp==1.0\n")
+        publish_extension(self.world.folder / "index", "1.0")
+        if way == "pages":
+            self.laptop.run("rm -r .github Dockerfile .dockerignore")
+        self.laptop.run(f"git init; git remote add origin {url}; git add .; git commit -m Notes")
+        self.laptop.run("git push --set-upstream origin main")
+
+    def doctor(self):
+        return self.laptop.attempt("kubefolio doctor --deploy").stdout
+
+    def push(self, options=""):
+        self.laptop.run(f"git add . && git commit {options} --message 'Update my site' && git push")
+
+    def publish(self):
+        done = self.runner.attempt()
+        assert done.returncode == 0, done.stdout
+        self.world.run(f"rm -rf ./*; cp -R {self.runner.clone}/site/. .", self.served, self.served)
+        assert not self.search('<span data-since="'), "the notice of old data"
+        assert not self.search(NEW_NODE)
+
+    def get(self, path):
+        return urllib3.request("GET", f"{self.url}/{path}").data.decode().replace("&#46;", ".")
+
+    def search(self, text):
+        files = [file for file in self.served.rglob("*") if file.is_file()]
+        return [file.name for file in files if text.lower().encode() in file.read_bytes().lower()]
+
+    def add_node(self):
+        self.world.cluster.create_many([node(NEW_NODE)])
+        (self.site / "docs/rack.md").write_text(f"# The rack\n\nToday I joined {NEW_NODE}.\n")
+        refused = self.laptop.attempt("git add . && git commit --message 'A new node'")
+        assert refused.returncode
+        assert "docs/rack.md:3" in refused.stdout
+        self.push("--no-verify")
+        self.collector.run()
+        stopped = self.runner.attempt()
+        assert stopped.returncode
+        assert "docs/rack.md:3" in stopped.stdout
+        assert NEW_NODE not in stopped.stdout
+        (self.site / "docs/rack.md").write_text("# The rack\n\nToday I joined a second node.\n")
+        self.push()
+        self.publish()
+        assert "2 nodes" in self.get("cluster/architecture/")
+
+    def record_without_collector(self):
+        self.laptop.run("kubefolio build")
+        self.push()
+
+    def add_application(self):
+        assert not self.search("miniflux")
+        self.world.cluster.create_many(application("miniflux"))
+        self.collector.run()
+        self.publish()
+        assert "2.2.13" in self.get("cluster/applications/miniflux/")
+
+    def hide_name(self):
+        assert self.search("qbittorrent")
+        decisions = yaml.safe_load((self.site / "public.yml").read_text())
+        decisions["names"]["hide"] = ["qbittorrent"]
+        (self.site / "public.yml").write_text(yaml.safe_dump(decisions))
+        self.push()
+        self.publish()  # before the collector's next run
+        assert not self.search("qbittorrent")
+        self.collector.run()
+
+    def use_requirement(self):
+        self.collector.run()
+        config = self.site / "mkdocs.yml"
+        config.write_text(config.read_text() + "markdown_extensions: [page_stamp]\n")
+        self.push("--no-verify")  # the laptop hasn't installed it
+        self.publish()
+        assert "Stamped by release 1.0" in self.get("rack/")
+
+    def update_requirement(self):
+        self.collector.run()
+        publish_extension(self.world.folder / "index", "2.0")
+        (self.site / "requirements.txt").write_text("mkdocs-material\npage-stamp==2.0\n")
+        self.push("--no-verify")  # as a bot does
+        self.publish()
+        assert "Stamped by release 2.0" in self.get("rack/")
+
+
+@pytest.fixture
+def month(way, start_apiserver, servers, serve_site, tmp_path):
+    """Return the site after the owner's first day, on which they followed `init` and `doctor`."""
+    cluster = start_apiserver(crds=build_crds(), audit=False)
+    objects = [thing("v1", "Namespace", "/argocd"), node("cellar-m720-a")]
+    cluster.create_many([*objects, *application("jellyfin"), *application("qbittorrent")])
+    world = World(tmp_path, cluster, datetime.now(UTC))
+    world.run("git init --bare --initial-branch=main host/ann/notes", tmp_path, tmp_path)
+    host = servers.enter_context(running_code_host(tmp_path / "host", TOKEN))
+    return _Month(world, f"{host}/ann/notes", way, serve_site)
+
+
+@pytest.mark.timeout(1800)
+@pytest.mark.parametrize(
+    ("way", "days_between_builds"),
+    [
+        ("own", DAYS),  # and after each event
+        pytest.param("own", 1, marks=pytest.mark.nightly),
+        pytest.param("pages", 1, marks=pytest.mark.nightly),
+    ],
+)
+def test_the_served_site_follows_the_cluster_for_a_month(month, days_between_builds, monkeypatch):
+    world = month.world
+    laptop = month.laptop
+    first_day = world.now
+    assert re.search("! Collector +hasn't pushed yet", month.doctor())
+    month.record_without_collector()
+    events = {
+        3: month.add_node,
+        12: month.add_application,
+        17: month.hide_name,
+        22: month.use_requirement,
+        25: month.update_requirement,
+    }
+    for day in range(1, DAYS + 1):
+        world.now = first_day + timedelta(days=day)
+        image = f"web=jellyfin/jellyfin:10.11.{day}"
+        world.cluster.kubectl("-n", "jellyfin", "set", "image", "deployment/jellyfin", image)
+        events.get(day, month.collector.run)()
+        if day % days_between_builds == 0:
+            month.publish()
+            assert f"10.11.{day}" in month.get("cluster/applications/jellyfin/")
+
+    assert not month.search("qbittorrent")
+    assert re.search("Collector +last pushed on ", month.doctor())
+    branches = laptop.run("git ls-remote --heads origin | cut -f 2").split()
+    assert branches == ["refs/heads/main", "refs/heads/snapshots/site"]
+    assert laptop.run("git ls-tree --name-only origin/snapshots/site") == "snapshot.age\n"
+    assert "snapshot.age" not in laptop.run("git log --name-only main")
+
+    # Without the committed history, so that the collector's file has to have the laptop's day too.
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", laptop.read_key())
+    settings = Settings(snapshot=str(month.runner.clone / "snapshot.age"), history=str(world.folder / "none.jsonl"))
+    past = read_site(settings, world.now).clusters[0].past
+    assert {state.at.date() for state in past} == {first_day.date() + timedelta(days=day) for day in range(DAYS + 1)}
+    assert {change.after for change in past.upgrades} == {f"10.11.{day}" for day in range(1, DAYS + 1)}
