@@ -96,3 +96,13 @@ def test_an_update_needs_no_second_init_unless_a_pod_builds_the_site(way, needs_
     Path("requirements.txt").write_text("mkdocs-material==9.7.1\n")
     assert ("before your last change" in list_warnings()) is needs_init
     assert "9.7.0" not in Path("vendor/requirements.txt").read_text()
+
+
+@pytest.mark.slow
+def test_the_sites_image_copies_the_lock_so_that_no_cache_keeps_old_versions():
+    Path(".git").rename("../.git")
+    use_project("../uv.lock", "")
+    init("image")
+    assert "WORKDIR /src/notes\nCOPY pyproject.toml ../pyproject.toml\nCOPY uv.lock ../uv.lock\n" in (
+        Path("site.Dockerfile").read_text()
+    )

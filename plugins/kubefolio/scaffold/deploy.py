@@ -85,7 +85,7 @@ def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool 
 
 def _read_own_packages() -> bytes:
     """Return the owner's requirements, as the builder's image installs them."""
-    return "".join(map(layout.read_if_there, list_own_package_files())).encode()
+    return "".join(map(layout.read_if_there, list_own_package_files(only_site_folder=True))).encode()
 
 
 def _foresee_dockerfile(files: dict[str, bytes]) -> bytes:

@@ -31,27 +31,29 @@ def find_requirements() -> str:
     return _BESIDE_OWN if find_own_packages() or Path(_BESIDE_OWN).exists() else REQUIREMENTS
 
 
-def _find_own_packages() -> OwnPackages | None:
+def _find_own_packages(*, only_site_folder: bool = False) -> OwnPackages | None:
     """Return the owner's packages, unless they're in the `requirements.txt` that kubefolio wrote."""
-    return find_own_packages() if find_requirements() == _BESIDE_OWN else None
+    own = find_own_packages() if find_requirements() == _BESIDE_OWN else None
+    if own and only_site_folder and any(".." in file.parts for file in own.read_files()):
+        return None
+    return own
 
 
 def list_install_commands(*, only_site_folder: bool = False) -> list[str]:
     """Return the commands that install the owner's packages and then kubefolio, from the site's folder.
 
     pip keeps each installed version that kubefolio can run with, so the owner's files decide whenever CI runs.
+    `only_site_folder` is for the builder's image, whose context has no other.
     """
-    own = _find_own_packages()
-    ours = f"pip install -r {find_requirements()}"
-    if not own or (only_site_folder and own.is_above_site):
-        return [ours]
-    return [*own.list_commands(), ours]
+    own = _find_own_packages(only_site_folder=only_site_folder)
+    first = own.list_commands() if own else []
+    return [*first, f"pip install -r {find_requirements()}"]
 
 
-def list_own_package_files() -> list[str]:
-    """Return the owner's files in the site's folder that those commands read."""
-    own = _find_own_packages()
-    return [file.as_posix() for file in own.read_files()] if own and not own.is_above_site else []
+def list_own_package_files(*, only_site_folder: bool = False) -> list[str]:
+    """Return the owner's files that those commands read."""
+    own = _find_own_packages(only_site_folder=only_site_folder)
+    return [file.as_posix() for file in own.read_files()] if own else []
 
 
 def render_requirements(wheel_path: str, wheel: bytes) -> str:
@@ -66,7 +68,7 @@ def render_requirements(wheel_path: str, wheel: bytes) -> str:
     lacking = [Line(line.package) for line in _list_lacking(own)]  # a version would undo a pin that they add later
     has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
     # Such a file names all that it installs, so we can lock the rest. The builder can't read one above the site.
-    if has_all_hashes and list_own_package_files():
+    if has_all_hashes and _find_own_packages(only_site_folder=True):
         named = {line.package for line in own}
         ours = [*(line for line in read_lock() if line.package not in named), *ours]
     else:

@@ -68,6 +68,7 @@ def _describe_site(
         "install": list_install_commands(),
         "builder_install": list_install_commands(only_site_folder=True),
         "own_package_files": list_own_package_files(),
+        "builder_package_files": list_own_package_files(only_site_folder=True),
         "script": repository.locate(_SCRIPT),
         "builder_dockerfile": layout.find_builder_dockerfile(),
         "site_dockerfile": layout.find_site_dockerfile(),
