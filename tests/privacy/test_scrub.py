@@ -13,7 +13,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.network import Service
 from kubefolio.privacy.aliases import Kind
 from kubefolio.privacy.decisions import Choice
-from kubefolio.privacy.redact import Texts
+from kubefolio.privacy.redact import TextRedactor
 from tests.privacy import redactor
 from tests.scenarios.healthy import _route
 from tests.scenarios.objects import U, found, node
@@ -26,7 +26,7 @@ FACTS = msgspec.structs.replace(
 )
 
 
-def scrubber(*listed: str, texts: tuple[str, ...] = ()) -> Texts:
+def scrubber(*listed: str, texts: tuple[str, ...] = ()) -> TextRedactor:
     return redactor(FACTS, listed=listed, domains=Choice(("example.org",)), names=Choice(texts)).texts
 
 

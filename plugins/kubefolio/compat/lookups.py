@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from kubefolio.model.applications import Application
     from kubefolio.pipeline.edition import Edition
     from kubefolio.pipeline.own_pages.application_names import NamedPage
+    from kubefolio.privacy.known import KnownValue
     from kubefolio.rendering.pages.base import World
     from kubefolio.rendering.portfolio.projects import Project
 
@@ -96,13 +97,28 @@ class PortfolioMethods:
 
 
 class NamesMethods:
-    """Lends its method to `Names`."""
+    """Lends its methods to `Names`."""
 
     spellings: dict[str, str]
 
     def withhold_unpublished(self, name: str) -> str:
         """Return a name from `refer`, or an alias that no page has if the name may mean an unpublished application."""
         return self.spellings.get(f"{name}?") or self.spellings.get(name, name)
+
+    def list_enclosing(self: Any, values: Iterable[KnownValue]) -> tuple[KnownValue, ...]:  # the borrower
+        """Return the entries of `alias` and `hide` that occur in a name, and contain another private name or value."""
+        from kubefolio.privacy.decisions import FILE
+        from kubefolio.privacy.known import KnownValue
+        from kubefolio.privacy.naming.keys import key_of, list_key_runs
+
+        parts = self.refused.union(key_of(known.value) for known in values)
+        names = (*self.list_titles(), *self.found["objects"], *self.found["references"])
+        entries = {run for name in names for run in list_key_runs(name) if self.is_kept_private(run)}
+        return tuple(
+            KnownValue("name", entry, FILE)
+            for entry in sorted(entries - parts)
+            if self.verdicts.is_telling(entry) and not parts.isdisjoint(list_key_runs(entry))
+        )
 
 
 class NameFilterMethods:

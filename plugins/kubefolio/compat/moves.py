@@ -504,6 +504,16 @@ MOVED_NAMES = {
         "rendering.portfolio.incident_charts": "AROUND draw_bars",
         "rendering.portfolio.incident_events": "BEFORE LEAST MINUTE MOST_DELIVERIES MOST_VERSIONS NEAR",
     },
+    "privacy.commits": {
+        "compat.concealing": "compile_concealer",
+    },
+    "privacy.names": {
+        "privacy.columns": "LONGEST_PRIVATE",
+        "privacy.naming.vocabulary": "LONGEST is_well_known publishers",
+    },
+    "privacy.redact": {
+        "compat.concealing": "Texts",
+    },
     "privacy.gate": {
         "compat.gate": "scan_site",
     },
@@ -689,6 +699,7 @@ OLD_METHODS = {
     "pipeline.own_pages.cross_links": {"CrossLinks": "compat.results._LinkMethods"},
     "pipeline.own_pages.file_uses": {"FileUses": "compat.results._UseMethods"},
     "pipeline.stated.name_filter": {"NameFilter": "compat.lookups.NameFilterMethods"},
+    "privacy.nodes": {"NodeWords": "compat.unused.NodeWordsMethods"},
     "privacy.names": {"Names": "compat.lookups.NamesMethods"},
     "rendering.portfolio.blocks": {"Portfolio": "compat.lookups.PortfolioMethods"},
     "privacy.gate": {"Scanner": "compat.unused.ScannerMethods"},

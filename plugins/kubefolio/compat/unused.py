@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from kubefolio.model.application_type import Application
     from kubefolio.model.reach.wiring import Wiring
     from kubefolio.privacy.findings import Finding, Hit
+    from kubefolio.privacy.spans import MarkSpans
 
 
 def read_cpu_clock() -> float:
@@ -116,6 +117,18 @@ class ScannerMethods:
 
         hits, matched = self.search_file(file)
         return [hit.finding for hit in hits[:MAX_IN_FILE]], len(hits), matched
+
+
+class NodeWordsMethods:
+    """Lends its method to `NodeWords`."""
+
+    mark: MarkSpans
+
+    def replace(self, text: str) -> str:
+        """Return a text with the node's alias for each short name of a private node."""
+        from kubefolio.privacy.spans import replace_spans  # noqa: PLC0415
+
+        return replace_spans(text, self.mark(text))
 
 
 def is_uvx() -> bool:

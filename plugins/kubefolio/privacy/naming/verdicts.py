@@ -1,0 +1,177 @@
+"""The third question about a name: is it the owner's, and may the site show it?"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import replace
+from functools import cached_property
+from itertools import accumulate, filterfalse
+
+from kubefolio.core.frozen import frozen
+from kubefolio.privacy.aliases import ALIAS
+from kubefolio.privacy.decisions import FILE, Decisions
+from kubefolio.privacy.hosts import WELL_KNOWN
+from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, is_distinctive
+from kubefolio.privacy.naming.entries import Entries
+from kubefolio.privacy.naming.keys import key_of, list_key_runs, name_image, name_repository
+from kubefolio.privacy.naming.vocabulary import Vocabulary, ordinary
+
+_Parts = dict[str, tuple[str, ...]]
+"""Names, each with the keys of its parts that nobody else has."""
+
+
+@frozen
+class Verdicts:
+    """The owner's names, and whether each is public.
+
+    Rule: a name is the owner's unless it's generic. It's public once it's approved, and refused until then.
+    `alias` and `hide` make any name the owner's, and win over every approval.
+
+    Example: with `publish: [blog]`, the workload `blog-api` needs no decision, and `payroll` is refused.
+    """
+
+    vocabulary: Vocabulary
+    entries: Entries
+    decisions: Decisions
+    found: Found
+    """The texts of all facts."""
+    namespaces: tuple[str, ...]
+    """The applications' namespaces, which `found` lacks if Git is the only source."""
+    approved: frozenset[str]
+    """Names that are public without an entry, such as those in a public repository."""
+    named_by_workloads: frozenset[str] = frozenset()
+    """Releases that are published with all their workloads, as `blog` is with `blog-wordpress`."""
+
+    def is_approved(self, name: str) -> bool:
+        """Return whether a name is approved, or public already. `alias` and `hide` win over both."""
+        if self.entries.is_kept_private(name):
+            return False
+        return name in self.approved or self.entries.is_listed(name)
+
+    def is_public(self, name: str) -> bool:
+        """Return whether one of the owner's names may be shown."""
+        if self.decisions.names.others == "publish":
+            return not self.entries.is_kept_private(name)
+        return self.is_approved(name)
+
+    def is_telling(self, key: str) -> bool:
+        """Return whether these words give a private name away, wherever they stand."""
+        if key not in self.refused and not self.entries.is_kept_private(key):
+            return False
+        return not (_is_everyday(key) or key in self.in_public_names)
+
+    def list_private(self, *, everything: bool = False) -> tuple[KnownValue, ...]:
+        """Return the names under `alias` and `hide` that no text may have; with `everything`, undecided ones too."""
+        keys = self._list_keys(lambda name: everything or self.entries.is_kept_private(name))
+        searched = {key for key in self.hidden if len(key) >= MIN_LENGTH} | set(filter(is_distinctive, keys))
+        if not everything:
+            searched -= self.entries.heirs | self.entries.aliased_stems  # the owner's own pages may well name them
+        return tuple(KnownValue("name", key, FILE) for key in sorted(searched & self.refused) if not key.isdigit())
+
+    @cached_property
+    def own(self) -> _Parts:
+        """The owner's names, with those parts that nobody else has."""
+        own: _Parts = {name: (key_of(name),) for name in self.found["names"] if self._is_own(name)}
+        paths = (*map(name_image, self.found["images"]), *map(name_repository, self.found["urls"]))
+        for path in dict.fromkeys(paths):
+            if path and (parts := self.vocabulary.list_own_parts(path)):
+                own[path] = parts
+        keys = set[str]().union(*own.values())
+        derived = self.found["workloads"] | self.found["applications"]
+        for name in sorted(derived, key=len):  # `web-watch` is named after `web`
+            if self._is_own(name, keys):
+                own[name] = (key_of(name),)
+                keys.add(key_of(name))
+        return own | self._find_own_namespaces(own, keys)
+
+    @cached_property
+    def public(self) -> frozenset[str]:
+        """The keys of the approved names."""
+        keys = set(self._list_keys(self.is_approved))
+        for name in filterfalse(self.entries.is_kept_private, (*self.approved, *self.entries.published)):
+            keys.update(self.own.get(name, (key_of(name),)))
+        return frozenset(filterfalse(self.entries.is_kept_private, keys))
+
+    @cached_property
+    def refused(self) -> frozenset[str]:
+        """The keys that always get an alias."""
+        return self._list_keys(lambda name: not ALIAS.search(name) and not self.is_public(name)) - self.public
+
+    @cached_property
+    def hidden(self) -> frozenset[str]:
+        """The keys of the owner's names that `hide` covers."""
+        return self._list_keys(self.entries.is_hidden)
+
+    @cached_property
+    def spelled_out(self) -> frozenset[str]:
+        """The keys of the names that `publish` lists one by one."""
+        names = (name for name in self.entries.published if "*" not in name)
+        return frozenset(map(key_of, filterfalse(self.entries.is_kept_private, names)))
+
+    @cached_property
+    def published_whole(self) -> frozenset[str]:
+        """The keys of the names and domains that stay as they are, even if they have a private word."""
+        return self.spelled_out.union(map(key_of, (*self.decisions.domains.publish, *WELL_KNOWN)))
+
+    @cached_property
+    def borrowed(self) -> frozenset[str]:
+        """The hidden keys that are a part of one of those, as `gitlab` is of `gitlab.com`."""
+        runs = (run for key in self.published_whole for run in list_key_runs(key))
+        return frozenset(run for run in runs if self.entries.is_hidden(run) and not _is_everyday(run))
+
+    @cached_property
+    def in_public_names(self) -> frozenset[str]:
+        """Each run of words in the names and domains that are published."""
+        return frozenset(self._list_public_runs())
+
+    def _list_public_runs(self) -> Iterator[str]:
+        for key in self.published_whole:
+            yield from list_key_runs(key)
+        for key in self.public:
+            yield from filterfalse(self.entries.is_kept_private, list_key_runs(key))
+
+    def _is_own(self, name: str, known: Collection[str] = ()) -> bool:
+        """Return whether a name needs a decision of its own, given the keys of those that have one."""
+        return self.entries.is_kept_private(name) or not self.vocabulary.is_generic(key_of(name), known)
+
+    def _find_own_namespaces(self, own: Mapping[str, tuple[str, ...]], keys: Collection[str]) -> _Parts:
+        """Return the namespaces that need their own decision.
+
+        `web-db` doesn't, because it's named after `web`. Neither does `web-zorg` while `web` is hidden. With an alias
+        of its own, it would no longer be hidden with `web`.
+        """
+        is_hidden = self.entries.is_hidden
+        hidden = {key for name, parts in own.items() if is_hidden(name) for key in parts}
+        namespaces: _Parts = {}
+        for name in self.namespaces:
+            has_hidden_part = any(run in hidden or is_hidden(run) for run in list_key_runs(name))
+            if has_hidden_part and not is_hidden(name):
+                continue
+            if self._is_own(name, keys):
+                namespaces[name] = (key_of(name),)
+        return namespaces
+
+    def _list_keys(self, is_chosen: Callable[[str], bool]) -> frozenset[str]:
+        return frozenset[str]().union(*(keys for name, keys in self.own.items() if is_chosen(name)))
+
+
+def _is_everyday(key: str) -> bool:
+    return key.isdigit() or len(key) == 1 or key in ordinary()
+
+
+def approve_releases(verdicts: Verdicts) -> Verdicts:
+    """Approve the Helm releases whose names the site shows anyway, as the start of their workloads' names."""
+    releases = _index_releases(verdicts.found)
+    named = frozenset(name for name, own in releases.items() if own and all(map(verdicts.is_approved, own)))
+    approved = verdicts.approved | named
+    if verdicts.decisions.objects == "publish":  # releases count among those, until a review has asked about them
+        approved |= {name for name, own in releases.items() if not any(map(verdicts.entries.is_kept_private, own))}
+    return replace(verdicts, approved=approved, named_by_workloads=named)
+
+
+def _index_releases(found: Found) -> dict[str, list[str]]:
+    """Return the applications that no object is called like, with the workloads whose names begin with theirs."""
+    names = found["applications"].keys() - found["names"].keys() - found["workloads"].keys()
+    releases: dict[str, list[str]] = {name: [] for name in names}
+    for workload in found["workloads"].keys() - found["applications"].keys() if names else ():
+        for name in names.intersection(accumulate(workload.split("-"), "{}-{}".format)):
+            releases[name].append(workload)
+    return releases
