@@ -21,13 +21,14 @@ def key_of(settings: AliasSettings) -> tuple[bytes, list[str]]:
     return read_key(settings, told.append), told
 
 
-def test_key_is_created_once_with_private_permissions(tmp_path: Path) -> None:
+def test_key_is_created_once_with_private_permissions(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     settings = AliasSettings(key_file=str(tmp_path / "new" / "key"))
     first, told = key_of(settings)
     assert key_of(settings) == (first, [])
     assert mode(tmp_path / "new" / "key") == 0o600
     assert len(first) == 64
-    assert told == [f"created an alias key in {tmp_path}/new/key. Keep it: with another key, all aliases change"]
+    assert told == []
+    assert capsys.readouterr().err.count(f"created an alias key in {tmp_path}/new/key\n  Keep a copy") == 1
 
 
 def test_environment_variable_overrides_the_key_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

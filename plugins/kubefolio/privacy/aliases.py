@@ -6,6 +6,7 @@ import json
 import os
 import re
 import secrets
+import sys
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Literal, get_args
@@ -15,6 +16,7 @@ import msgspec
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import create_whole, home_folder, write_whole
 from kubefolio.core.git_ignore import exclude_from_git
+from kubefolio.core.terminal import plain
 from kubefolio.core.text import TextError, decode
 
 Kind = Literal["address", "domain", "git", "hidden", "host", "mail", "name", "node", "registry", "secret", "value"]
@@ -134,7 +136,6 @@ def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
     try:
         if not path.exists():
             _make_key(path)
-            warn(f"created an alias key in {path}. Keep it: with another key, all aliases change")
         return _checked(decode(path.read_bytes()).strip(), str(path))
     except (OSError, TextError) as error:
         why = (error.strerror or "") if isinstance(error, OSError) else "it isn't text"
@@ -152,10 +153,24 @@ def _checked(text: str, where: str) -> bytes:
 
 
 def _make_key(path: Path) -> None:
-    """Write a new key; if two builds do so at once, the first one wins."""
+    """Write a new key, and tell its owner. If two builds do so at once, the first one wins."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     exclude_from_git(path)
-    create_whole(path, f"{secrets.token_hex(32)}\n".encode(), mode=MODE)
+    key = f"{secrets.token_hex(32)}\n".encode()
+    create_whole(path, key, mode=MODE)
+    if path.read_bytes() == key:
+        _advise_copy(path)
+
+
+def _advise_copy(path: Path) -> None:
+    """Print the advice directly. It's only given once, and callers drop warnings, or count them."""
+    over_spinner = "\r\033[K" if sys.stderr.isatty() else ""
+    print(  # noqa: T201
+        f"{over_spinner}\n  kubefolio created an alias key in {plain(str(path))}\n"
+        "  Keep a copy, for example in a password manager. Without it, you can't open an encrypted\n"
+        "  snapshot on another computer, and you may have to review your private names again.",
+        file=sys.stderr,
+    )
 
 
 def key_path(settings: AliasSettings) -> Path:

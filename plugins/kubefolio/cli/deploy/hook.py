@@ -9,11 +9,15 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.edition import find_edition, read_effective_values
+from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.terminal.installation import is_temporary, name_program
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.core.files import package_path, write_whole
 from kubefolio.scaffold.layout import read_if_there
-from kubefolio.scaffold.repository import find_repository, run
+from kubefolio.scaffold.repository import Repository, find_repository, run
+
+_PRE_COMMIT = ".pre-commit-config.yaml"
 
 
 def offer_hook(*, asks: bool, is_wanted: bool) -> Iterator[Finding]:
@@ -24,9 +28,9 @@ def offer_hook(*, asks: bool, is_wanted: bool) -> Iterator[Finding]:
             yield Finding("warning", "A Git hook needs a repository. Run git init, and then this again")
         return
     repository = find_repository()
-    name = f"kubefolio-{repository.slug or 'site'}-check.sh"
+    name = _name_script(repository)
     script = Path(git_folder, name)
-    hook = Path(run("git", "rev-parse", "--git-path", "hooks/pre-commit"))
+    hook = _locate_hook()
     is_called = name in read_if_there(hook)
     if not (is_wanted or is_called):
         if not asks:
@@ -47,6 +51,31 @@ def offer_hook(*, asks: bool, is_wanted: bool) -> Iterator[Finding]:
     else:
         write_whole(hook, f"#!/bin/sh\n{call}\n".encode(), mode=0o755)
         yield Finding("ok", f"Added {hook.as_posix()}, which checks your pages before each commit")
+
+
+def check_hook() -> Iterator[Finding]:
+    """Yield how to add the hook, if a public site is deployed from a clone without one. Git doesn't clone hooks."""
+    git_folder = run("git", "rev-parse", "--git-common-dir")
+    if not (git_folder and find_way()):
+        return
+    if read_mode() == "live" and find_edition(read_effective_values()) == "private":
+        return
+    repository = find_repository()
+    name = _name_script(repository)
+    hook = read_if_there(_locate_hook())
+    calls_script = name in hook and Path(git_folder, name).exists()
+    calls_pre_commit = _PRE_COMMIT in hook and "kubefolio-check" in read_if_there(repository.root / _PRE_COMMIT)
+    if not (calls_script or calls_pre_commit):
+        text = "found no Git hook that checks your commits for private names. To add it: kubefolio init --hook"
+        yield Finding("skipped", text, "Hook")
+
+
+def _name_script(repository: Repository) -> str:
+    return f"kubefolio-{repository.slug or 'site'}-check.sh"
+
+
+def _locate_hook() -> Path:
+    return Path(run("git", "rev-parse", "--git-path", "hooks/pre-commit"))
 
 
 def _render_script(folder: str) -> str:

@@ -1,0 +1,65 @@
+"""What `doctor` says on a computer that lacks the alias key of a site."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from kubefolio.cli.terminal.finding import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import LockedSnapshotError, SnapshotError
+from kubefolio.facts.snapshot import is_encrypted
+from kubefolio.pipeline.callbacks import ignore
+from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, has_key, key_path, read_key
+from kubefolio.privacy.decisions import FILE
+from kubefolio.privacy.encryption import decrypt
+from kubefolio.scaffold.pipelines import list_snapshots
+
+_IF_LOST = "If it's lost, name your old aliases.json: kubefolio review --old-key FILE"
+
+
+def examine_key(settings: Settings) -> Iterator[Finding]:
+    """Yield an error if the site's files were made with a key that isn't here. This never creates one."""
+    path = key_path(settings.aliases)
+    if not has_key(settings.aliases):
+        if file := _find_keyed_file(settings):
+            text = f"this computer lacks the alias key that {file} was made with.\nPut your copy in {path}"
+            yield Finding("error", f"{text}, or set {KEY} to it.\n{_IF_LOST}", "Key")
+    elif file := _find_file_of_other_key(settings, read_key(settings.aliases, ignore)):
+        step = f"Move {path} away, in case another site needs it, and put your copy there"
+        if os.environ.get(KEY, "").strip():
+            step = f"Set {KEY} to your copy"
+        text = f"this computer has another alias key than {file} was made with.\n{step}"
+        yield Finding("error", f"{text}.\n{_IF_LOST}", "Key")
+
+
+def _find_keyed_file(settings: Settings) -> str:
+    """Return a file that was made with a key; empty if any key will do."""
+    decisions = settings.decisions
+    if decisions.key or any(map(ALIAS.fullmatch, (*decisions.names.alias, *decisions.names.hide))):
+        return FILE
+    return next(iter(_list_encrypted(settings)), "")
+
+
+def _find_file_of_other_key(settings: Settings, key: bytes) -> str:
+    """Return a file that shows that this isn't the site's key. Some of several clusters may have keys of their own."""
+    if fingerprint := settings.decisions.key:
+        return "" if fingerprint == Aliases(key, {}).identify_key() else FILE
+    files = _list_encrypted(settings)
+    return files[0] if files and all(_is_locked(file, key) for file in files) else ""
+
+
+def _list_encrypted(settings: Settings) -> list[str]:
+    files = (settings.snapshot or "", *(file for _, file, _ in list_snapshots(settings)))
+    return [file for file in files if is_encrypted(file) and Path(file).is_file()]
+
+
+def _is_locked(file: str, key: bytes) -> bool:
+    with suppress(SnapshotError):  # the step that reads a damaged file says so
+        try:
+            decrypt(Path(file).read_bytes(), key, file)
+        except LockedSnapshotError:
+            return True
+    return False
