@@ -1,8 +1,9 @@
 - id: kubefolio-check
   name: kubefolio check
   description: Test the claims in your pages, and look for private names
-  entry: kubefolio check
+  entry: kubefolio check -q --skip-site
   language: python
+  verbose: true # a check that passes may say that the cluster didn't answer
   pass_filenames: false
   files: \.(ya?ml|md|json)$
 - id: kubefolio-readme

@@ -15,6 +15,7 @@ import click
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.cli.advice.obstacles import Obstacles
+from kubefolio.cli.commit_check import CommittedSite
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.rehearsal import rehearse_build
 from kubefolio.cli.reviewing.named_lines import find_unapproved_names
@@ -71,7 +72,7 @@ WORDS = {
 @click.option("--strict", is_flag=True, help="Fail if some names still need `kubefolio review`.")
 @click.option("--suggest", is_flag=True, help="Suggest claims for your pages, and save those you accept.")
 @click.option("--private", is_flag=True, help="Print the weak points behind missed claims, also in CI.")
-@click.option("--skip-site", is_flag=True, hidden=True)  # for our Git hook: a commit has nothing of the last build
+@click.option("--skip-site", is_flag=True, hidden=True)  # for Git hooks, which have this name stored
 @click.argument("folder", required=False, type=click.Path(exists=True, file_okay=False, path_type=Path))
 @click.pass_context
 def check_command(
@@ -98,7 +99,8 @@ def check_command(
             ctx.exit(show(ask_about_proposals()))
         ctx.exit(show(list_proposals()))
 
-    site = OwnSite()
+    is_for_commit = skip_site and not folder
+    site = CommittedSite() if is_for_commit else OwnSite()
     is_for_owner = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
     site_dir = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
     findings = list(_check_inputs(site, strict=strict, shows_weak_points=private or is_for_owner))
@@ -106,7 +108,7 @@ def check_command(
         findings = list(_fold_unverified(findings))
 
     in_next_build = rehearse_build(site)
-    in_built_site = [] if skip_site else list(_scan(site, site_dir))
+    in_built_site = [] if is_for_commit else list(_scan(site, site_dir))  # a commit has nothing of the last build
     if exit_code(in_next_build):  # the old site's good result says nothing about the next one
         in_built_site = [finding for finding in in_built_site if finding.level not in ("ok", "skipped")]
     findings += in_built_site
@@ -115,6 +117,8 @@ def check_command(
     caveat = qualify_scan(site.edition)
     if caveat and not any(caveat in finding.text for finding in in_built_site):
         findings.append(Finding("warning", caveat, "Pages"))
+    if isinstance(site, CommittedSite):
+        findings = site.judge(findings)
     ctx.exit(show(findings))
 
 

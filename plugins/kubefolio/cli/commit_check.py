@@ -1,0 +1,226 @@
+"""What a Git hook checks: the site as its snapshot shows it, scanned for the names that the cluster has now.
+
+A commit doesn't wait for Prometheus, nor long for a cluster that's out of reach.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from msgspec import structs
+
+from kubefolio.cli.advice.alias_key import examine_key
+from kubefolio.cli.deploy.files import read_mode
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import Finding, parse_error, shorten, working
+from kubefolio.config.load import load_settings
+from kubefolio.config.overrides import override
+from kubefolio.config.settings import Settings, SourcesSettings
+from kubefolio.core.files import write_whole
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet, cluster_of, fields_of, readings
+from kubefolio.facts.fleet import unread
+from kubefolio.facts.problems import is_failure, name_cluster
+from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.measures import CATALOGUE
+from kubefolio.pipeline.callbacks import Remark, ignore
+from kubefolio.pipeline.edition import list_scan_names
+from kubefolio.pipeline.own_pages.own_texts import read_own_words
+from kubefolio.pipeline.reading.last_data import list_last_data
+from kubefolio.pipeline.reading.live import read_sources
+from kubefolio.pipeline.reading.losses import lists_nothing
+from kubefolio.pipeline.reading.scan_names import add_scan_names
+from kubefolio.pipeline.reading.snapshots import Snapshot
+from kubefolio.pipeline.recording.history import skim_history
+from kubefolio.pipeline.stated.statements import add_statements
+from kubefolio.scaffold.record import name_snapshot
+from kubefolio.sources.gitops.files.settings import is_git_url
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.kubernetes.reach import find_obstacles, identify_cluster
+
+_PATIENCE_S = 4.5
+"""With the half second that late attempts get to end, a commit waits for five seconds."""
+_NOT_ASKED = unread(Missing("a commit doesn't wait for it", "failed"))
+_MAX_NAMED = 3
+_EARLIER = "your last snapshot or build"
+_NO_NAMES = "none of the site's private names are known here. While its sources answer, run: kubefolio check"
+
+
+class CommittedSite(OwnSite):
+    """The site of a commit. Reading it records nothing."""
+
+    def read(self) -> None:
+        """Read the snapshots, and add the clusters' present names. A cluster without a snapshot gives the facts too."""
+        given = self.settings
+        clusters = {name: given.of_cluster(name) for name in given.clusters} or {"": given}
+        self._reader = _ClusterReader(clusters)
+        saved = {name: file for name, own in clusters.items() if (file := _find_snapshot(own))}
+        with TemporaryDirectory(prefix="kubefolio-") as folder:
+            files = dict(saved)
+            for name, own in clusters.items():
+                if name not in saved and own.sources.is_live:
+                    files[name] = f"{folder}/{len(files)}.json"
+                    write_snapshot(self._read_without_snapshot(name, own), Path(files[name]))
+            self.settings = _use_snapshots(given, files)
+            super().read()
+        self.settings = given
+        self.problems = tuple(problem for problem in self.problems if not isinstance(problem.text, Remark))
+        if self.edition.names and not self.edition.facts.example:
+            self._add_present_names({name: clusters[name] for name in saved})
+
+    def _read_without_snapshot(self, name: str, own: Settings) -> FactSet:
+        """Return the facts that are quick to get. The others count as an outage, so nothing is judged by them."""
+        sources = own.sources
+        facts = FactSet()
+        not_asked = fields_of("prometheus") if sources.prometheus else ()
+        if sources.kubernetes:
+            if in_cluster := self._reader.read(name, _recall_cluster_id(own)):
+                facts = in_cluster
+            else:
+                not_asked += fields_of("kubernetes")
+        if sources.gitops and sources.kubernetes and is_git_url(sources.gitops.url):
+            not_asked += fields_of("gitops")
+        elif sources.gitops:  # it's a folder, or the only source of names
+            in_git = _read(SourcesSettings(gitops=sources.gitops), own)
+            facts = _take_fields(facts, in_git, fields_of("gitops"))
+        return _take_fields(facts, _NOT_ASKED, not_asked)
+
+    def _add_present_names(self, clusters: dict[str, Settings]) -> None:
+        sources_of_names = []
+        for cluster in self.edition.clusters:
+            snapshots = [Snapshot(cluster.facts)]
+            own = clusters.get(cluster.name)
+            if own and (facts := self._reader.read(cluster.name, cluster_of(cluster.facts))):
+                stated = add_statements(facts, own, may_be_old=True, is_unattended=True)
+                snapshots.append(Snapshot(facts, list_scan_names(own, stated)))
+            sources_of_names.append(snapshots)
+        if not any(snapshots[1:] for snapshots in sources_of_names):
+            return
+        known_before = self.edition.names_known
+        edition = replace(self.edition, names_known="all")  # adding names says if some are still missing
+        edition = add_scan_names(edition, self.settings, sources_of_names, list_last_data(CONFIG))
+        self.edition = replace(edition, names_known="all") if known_before == "all" else edition
+
+    def judge(self, findings: Sequence[Finding]) -> list[Finding]:
+        """Return what matters for a commit. What couldn't be verified doesn't stop it, unless no name is known."""
+        judged = [finding for finding in findings if finding.level != "unverified"]
+        if not self.edition.names:  # the private site isn't scanned
+            return judged
+        if any(finding.level == "unverified" and finding.area == "Pages" for finding in findings):
+            judged += (leak for leak in self._scan_pages() if not _has_error_at(leak, judged))
+        has_no_names = self.edition.names_known == "none"
+        for name, failure in self._reader.failures.items():
+            text = failure if has_no_names else f"{failure}, so names that are newer than {_EARLIER} weren't looked for"
+            judged.append(Finding("warning", name_cluster(name, text) if name else text, "Names"))
+        if self.edition.names.private_aliases and self._reader.has_live_sources:  # only the key tells which they are
+            judged += examine_key(self.settings)
+        if has_no_names and self._reader.has_live_sources:
+            judged.append(Finding("unverified", _NO_NAMES, "Names"))
+        return judged
+
+    def _scan_pages(self) -> Iterator[Finding]:
+        """Scan the pages as they're written, since missing data may have ended the trial build before its scan."""
+        docs = self.left_out.docs
+        with TemporaryDirectory() as folder:
+            for file, _, text in read_own_words(CONFIG):
+                if Path(file).is_relative_to(docs):
+                    write_whole(Path(folder, f"{Path(file).relative_to(docs)}.txt"), text.encode())
+            for finding in self.scan(Path(folder), ()).findings:
+                yield replace(parse_error(str(finding)), area="Pages")
+
+
+class _ClusterReader:
+    """Reads those of a site's clusters that answer in time, however long they take then."""
+
+    def __init__(self, clusters: dict[str, Settings]) -> None:
+        self._clusters = clusters
+        self._sources = {name: _find_sources(own) for name, own in clusters.items()}
+        self._obstacles: dict[KubernetesSettings, str] | None = None
+        self.has_live_sources = any(own.sources.is_live for own in clusters.values())
+        self.failures: dict[str, str] = {}
+        """What couldn't be read, by cluster."""
+
+    def read(self, name: str, cluster_id: str) -> FactSet | None:
+        """Return a cluster's objects. The current context only counts if it leads to the cluster with this ID."""
+        sources = self._sources[name]
+        if not sources.kubernetes and (sources.is_live or not cluster_id):  # the site has no cluster
+            return None
+        cluster = sources.kubernetes or KubernetesSettings()
+        if obstacle := self._find_obstacle(cluster):
+            self.failures[name] = f"the cluster wasn't read ({obstacle})"
+            return None
+        follows_current_context = not (cluster.context or cluster.dump)
+        accepted_ids = (cluster_id, "") if sources.kubernetes else (cluster_id,)  # many roles can't list namespaces
+        if follows_current_context and cluster_id and identify_cluster(cluster) not in accepted_ids:
+            self.failures[name] = "the current context is another cluster"
+            return None
+        facts = _read(SourcesSettings(cluster), self._clusters[name])
+        if lists_nothing(facts):
+            self.failures[name] = "the cluster wasn't read (nothing in it can be listed)"
+            return None
+        if failed := [kind.replace("_", " ") for kind, reading in readings(facts) if is_failure(reading.value)]:
+            self.failures[name] = f"the cluster's {shorten(failed, _MAX_NAMED)} weren't read"
+        return facts
+
+    def _find_obstacle(self, cluster: KubernetesSettings) -> str:
+        """Return why a cluster is out of reach. The first call asks all of them, so that the waits don't add up."""
+        if self._obstacles is None:
+            with_cluster = [sources for sources in self._sources.values() if sources.kubernetes or not sources.is_live]
+            wanted = [sources.kubernetes or KubernetesSettings() for sources in with_cluster]
+            with working("Connecting"):
+                self._obstacles = find_obstacles(wanted, _PATIENCE_S)
+        return self._obstacles.get(cluster, "")
+
+
+def _find_sources(own: Settings) -> SourcesSettings:
+    """Return a cluster's sources, even if `--from` names a snapshot, as the hook of 1.8.0 does."""
+    if own.sources.is_live or own.cluster_names:
+        return own.sources
+    with override(sources=[]):
+        return load_settings(CONFIG).sources
+
+
+def _find_snapshot(own: Settings) -> str:
+    """Return the snapshot that a cluster's pages are built from; empty if there's none."""
+    if not own.sources.is_live:
+        return own.snapshot or ""
+    if read_mode() == "live":  # the pod reads the cluster, so a snapshot may be of any age
+        return ""
+    candidates = [own.snapshot] if own.cluster_names else [own.snapshot, name_snapshot()]
+    return next((file for file in candidates if file and Path(file).is_file()), "")
+
+
+def _recall_cluster_id(own: Settings) -> str:
+    """Return the ID of the cluster that the history ends with; empty if there's none, or it was rebuilt since."""
+    past = skim_history(own.history)
+    if not past or past[-1].cluster in own.rebuilt_from:
+        return ""
+    return past[-1].cluster
+
+
+def _use_snapshots(settings: Settings, files: dict[str, str]) -> Settings:
+    """Return the settings in which each cluster's only source is its file."""
+    if not settings.clusters:
+        return structs.replace(settings, sources=SourcesSettings(), snapshot=files.get(""))
+    clusters = {}
+    for name, cluster in settings.clusters.items():
+        clusters[name] = structs.replace(cluster, sources=SourcesSettings(), snapshot=files[name])
+    return structs.replace(settings, clusters=clusters)
+
+
+def _read(sources: SourcesSettings, own: Settings) -> FactSet:
+    with working("Reading"):
+        return read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore, splits=own.applications.splits)
+
+
+def _take_fields(facts: FactSet, source: FactSet, fields: Sequence[str]) -> FactSet:
+    return structs.replace(facts, **{field: getattr(source, field) for field in fields})
+
+
+def _has_error_at(leak: Finding, findings: Sequence[Finding]) -> bool:
+    return any(each.level == "error" and (each.file, each.line) == (leak.file, leak.line) for each in findings)
