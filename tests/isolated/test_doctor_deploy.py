@@ -50,7 +50,8 @@ def examine(computer, site):
     said = computer.run(site, "kubefolio", "doctor", "--deploy", PYTHONPATH=str(computer.home))
     steps = re.search(r"\n  Next:?\s+(.+)", said, re.DOTALL)
     assert steps, said
-    return said, [line.strip().partition("  ")[0] for line in steps[1].splitlines()]
+    commands = steps[1].partition("\n\n")[0]  # stderr is appended, with the advice on a new key
+    return said, [line.strip().partition("  ")[0] for line in commands.splitlines()]
 
 
 @pytest.mark.parametrize(

@@ -73,6 +73,16 @@ def test_doctor_names_the_key_of_a_site_that_only_has_a_snapshot(site):
     assert "lacks the alias key that" in site.refuse("doctor")
 
 
+def test_doctor_names_the_key_of_a_snapshot_that_only_the_collector_has(site):
+    site.succeed("init", "--deploy", "pages")
+    site.succeed("snapshot")
+    commit()
+    git("update-ref", "refs/remotes/origin/snapshots/site", "HEAD")
+    Path("snapshot.age").unlink()
+    key_path(AliasSettings()).unlink()
+    assert "lacks the alias key that snapshot.age" in site.refuse("doctor", "--deploy")
+
+
 @pytest.mark.parametrize("command", DOCTORS)
 def test_doctor_misses_nothing_on_the_first_computer(site, command):
     site.succeed("init", "--deploy", "pages", "--hook")

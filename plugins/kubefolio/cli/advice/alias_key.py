@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterator
-from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.cli.terminal.finding import Finding
@@ -12,9 +11,9 @@ from kubefolio.config.settings import Settings
 from kubefolio.core.errors import LockedSnapshotError, SnapshotError
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.callbacks import ignore
+from kubefolio.pipeline.reading.collected import open_newest
 from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, has_key, key_path, read_key
 from kubefolio.privacy.decisions import FILE
-from kubefolio.privacy.encryption import decrypt
 from kubefolio.scaffold.pipelines import list_snapshots
 
 _IF_LOST = "If it's lost, name your old aliases.json: kubefolio review --old-key FILE"
@@ -40,26 +39,26 @@ def _find_keyed_file(settings: Settings) -> str:
     decisions = settings.decisions
     if decisions.key or any(map(ALIAS.fullmatch, (*decisions.names.alias, *decisions.names.hide))):
         return FILE
-    return next(iter(_list_encrypted(settings)), "")
+    return next((file for file, is_locked in _try_snapshots(settings) if is_locked), "")
 
 
 def _find_file_of_other_key(settings: Settings, key: bytes) -> str:
     """Return a file that shows that this isn't the site's key. Some of several clusters may have keys of their own."""
     if fingerprint := settings.decisions.key:
         return "" if fingerprint == Aliases(key, {}).identify_key() else FILE
-    files = _list_encrypted(settings)
-    return files[0] if files and all(_is_locked(file, key) for file in files) else ""
+    locked_by_file = dict(_try_snapshots(settings))
+    return next(iter(locked_by_file), "") if all(locked_by_file.values()) else ""
 
 
-def _list_encrypted(settings: Settings) -> list[str]:
+def _try_snapshots(settings: Settings) -> Iterator[tuple[str, bool]]:
+    """Yield each encrypted snapshot, here or on the collector's branch, and whether this computer can't open it."""
     files = (settings.snapshot or "", *(file for _, file, _ in list_snapshots(settings)))
-    return [file for file in files if is_encrypted(file) and Path(file).is_file()]
-
-
-def _is_locked(file: str, key: bytes) -> bool:
-    with suppress(SnapshotError):  # the step that reads a damaged file says so
+    for file in filter(is_encrypted, files):
         try:
-            decrypt(Path(file).read_bytes(), key, file)
+            open_newest(Path(file), settings.aliases)
         except LockedSnapshotError:
-            return True
-    return False
+            yield file, True
+        except SnapshotError:  # it's missing or damaged, which another step says
+            continue
+        else:
+            yield file, False
