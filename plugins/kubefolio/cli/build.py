@@ -238,9 +238,10 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
 def _is_fit_to_publish(content: Content, record: BuildRecord) -> bool:
     """Return whether a site is public, and no failed source kept the private names from its scan.
 
-    Only --no-strict gets this far with such a source. A plain snapshot lacks the names too, but the owner chose that.
+    A strict build stops at such a source. A plain snapshot lacks the names too, but by the owner's choice.
     """
-    has_lost_names = record.sources_failed and content.edition.names_known != "all"
+    went_on_after_failure = record.sources_failed and not content.policy.is_strict
+    has_lost_names = went_on_after_failure and content.edition.names_known != "all"
     return record.is_public and not has_lost_names
 
 
