@@ -13,7 +13,7 @@ from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.scaffold.join.existing import CONFIGS, WRITTEN_ON, copy_existing_site
 
-ABOUT_ALL_PAGES = re.compile(r"sitemap\.xml.*|search\.json|search/.*|\.kubefolio-build\.json")
+ABOUT_ALL_PAGES = re.compile(r"sitemap\.xml.*|search\.json|search/.*|\.kubefolio-build\.json|kubefolio-public\.txt")
 
 
 def read_built(site):
