@@ -77,7 +77,7 @@ def type_in(*keys: str, terminal: str = "xterm") -> str:
 @pytest.mark.slow
 def test_names_are_decided_in_a_list_and_one_by_one(folder: Path) -> None:
     shown = type_in("\x1b[C", "p", "\x1b[B", "p", "\x1b[B", "h", "\x1b[D", "s")
-    assert "5 names. Nothing is public until you save." in shown
+    assert "3 of your own names to review. Nothing is public until you save." in shown
     assert re.search(r". decide +3  Your own names +acme-interview, blog, wiki-of-smith\n  publish +1  Public", shown)
     assert re.search(r"  alias +1  Nodes +talos-7\n", shown)
     made = read_decisions(folder)

@@ -19,6 +19,7 @@ from kubefolio.cli.commit_check import CommittedSite
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.rehearsal import rehearse_build
 from kubefolio.cli.reviewing.named_lines import find_unapproved_names
+from kubefolio.cli.reviewing.waiting import describe_waiting
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
 from kubefolio.cli.terminal.output import Finding, Level, count, exit_code, show, working
@@ -47,7 +48,8 @@ from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.names import Names
-from kubefolio.privacy.review import drop_derived, list_groups
+from kubefolio.privacy.review import list_groups
+from kubefolio.privacy.waiting import find_waiting
 from kubefolio.rendering.components.verdict import MY_WORD
 from kubefolio.rendering.portfolio.profile import claim_targets
 
@@ -65,6 +67,7 @@ WORDS = {
     "contains": "something with ",
 }
 """Comparison operator → words."""
+_OTHER_KINDS = {"domains": "hosts", "nodes": "nodes", "objects": "other objects"}
 
 
 @click.command("check")
@@ -286,26 +289,27 @@ def _describe(verdict: Verdict, level: Level, why: str) -> Finding:
 
 def check_names(names: Names, *, strict: bool = False, shown: Collection[FactSet] = ()) -> Iterator[Finding]:
     """Yield undecided names; the owner's own as aliases, since CI logs may be public."""
-    groups = [drop_derived(group, names, shown) for group in list_groups(names)]
-    total = sum(len(group.answers) for group in groups)
-    new = sum(len(group.new) for group in groups)
-    if not new and any({"kubernetes", "gitops"}.intersection(failed_sources(facts)) for facts in shown):
-        yield Finding("skipped", "not known, since a source can't be read", "Names")
-        return
-    # `domains.others` covers new hosts, but `review` still asks about those that the internet reaches.
-    hosts = [host for group in list_groups(names, shown) for host in group.new & group.on_internet]
-    if not new and hosts:
-        text = f"{count(len(hosts), 'host')} on the internet to review, and private until then"
-        yield Finding("skipped", text, "Names")
-        return
-    if not new:
-        yield from [Finding("ok", f"all {total} have a decision", "Names")] if total else []
-        return
+    waiting = find_waiting(names, shown)
     level: Level = "error" if strict else "warning"
-    yield Finding(level, f"{new} to review; until then they stay private", "Names", next="kubefolio review")
-    codes = [names.alias_of(name) for group in groups if group.kind == "names" for name in sorted(group.new)]
-    if codes and new < total:
-        yield Finding("skipped", ", ".join(codes[:SHOWN]), "Names")
+    if waiting.aliases:
+        yield replace(describe_waiting(waiting), level=level, next="kubefolio review")
+        if not waiting.doubt:
+            yield Finding("skipped", ", ".join(sorted(waiting.aliases)[:SHOWN]), "Names")
+        return
+    groups = list_groups(names, shown)
+    if groups or waiting.doubt:
+        yield describe_waiting(waiting)
+    # These are decided as a whole kind. A snapshot couldn't tell how many there are.
+    kinds = {group.kind for group in list_groups(names) if group.new}
+    if undecided := [title for kind, title in _OTHER_KINDS.items() if kind in kinds]:
+        yield Finding(
+            level, f"private until you review them: {', '.join(undecided)}", "Others", next="kubefolio review"
+        )
+    # `domains.others` covers new hosts, but `review` still asks about those that the internet reaches.
+    elif hosts := [host for group in groups for host in group.new & group.on_internet]:
+        yield Finding(
+            "skipped", f"{count(len(hosts), 'host')} on the internet to review, and private until then", "Hosts"
+        )
 
 
 # --- a built site

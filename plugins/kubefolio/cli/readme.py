@@ -5,18 +5,21 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
 
 import click
 
 from kubefolio.cli.options import CONFIG, site_options
+from kubefolio.cli.reviewing.waiting import describe_waiting
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, count, show
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.model.zones import has_only_git
 from kubefolio.pipeline.readme import Readme, find_stale, read_readme
-from kubefolio.privacy.review import drop_derived, list_groups
+from kubefolio.privacy.review import list_groups
+from kubefolio.privacy.waiting import find_waiting
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.readme.regions import Region
 
@@ -71,12 +74,18 @@ def _find_unread(site: OwnSite) -> Iterator[Finding]:
 def _find_undecided(site: OwnSite) -> Iterator[Finding]:
     names = site.edition.names
     shown = [cluster.facts for cluster in site.edition.clusters]
-    groups = [drop_derived(group, names, shown) for group in list_groups(names)] if names else []
-    if undecided := sum(len(group.new) for group in groups if group.kind in ("names", "nodes")):
-        text = f"{undecided} to review; until then, private ones are left out"
-        has_only_aliases = not any(cluster.is_live or cluster.has_real_names for cluster in site.edition.clusters)
-        step = "kubefolio review  # where the cluster can be read" if has_only_aliases else _spell_command("review")
+    if not names:
+        return
+    has_only_aliases = not any(cluster.is_live or cluster.has_real_names for cluster in site.edition.clusters)
+    step = "kubefolio review  # where the cluster can be read" if has_only_aliases else _spell_command("review")
+    waiting = find_waiting(names, shown)
+    if waiting.aliases and waiting.doubt:
+        yield replace(describe_waiting(waiting), next=step)
+    elif waiting.aliases:
+        text = f"{len(waiting.aliases)} to review; until then, private ones are left out"
         yield Finding("warning", text, "Names", next=step)
+    elif any(group.new for group in list_groups(names) if group.kind == "nodes"):
+        yield Finding("warning", "private until you review them", "Nodes", next=step)
 
 
 def _spell_command(*arguments: str) -> str:

@@ -291,6 +291,9 @@ MOVED_NAMES = {
     "integrations.shared.meters": {
         "compat.unused": "list_branches",
     },
+    "privacy.review": {
+        "compat.unused": "drop_derived",
+    },
     "core.processes": {
         "compat.unused": "read_cpu_clock",
     },

@@ -9,10 +9,12 @@ import os
 import sys
 import time
 from collections import Counter, deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from kubefolio.facts.factset import FactSet
     from kubefolio.facts.network import Route
     from kubefolio.facts.routing import Branch
     from kubefolio.facts.scheduling import Fate
@@ -22,6 +24,8 @@ if TYPE_CHECKING:
     from kubefolio.model.application_type import Application
     from kubefolio.model.reach.wiring import Wiring
     from kubefolio.privacy.findings import Finding, Hit
+    from kubefolio.privacy.names import Names
+    from kubefolio.privacy.review import Group
     from kubefolio.privacy.spans import MarkSpans
 
 
@@ -46,6 +50,13 @@ def find_wave(application: Application) -> int:
     if application.declared:
         return application.declared.application.sync_wave or 0
     return 0
+
+
+def drop_derived(group: Group, names: Names, shown: Collection[FactSet]) -> Group:
+    """Return a group without the aliases that no review asks about."""
+    from kubefolio.privacy.review import select_asked  # noqa: PLC0415
+
+    return replace(group, new=select_asked(group.new, names, shown)) if group.kind == "names" else group
 
 
 class DaemonMethods:

@@ -1,7 +1,7 @@
 """The names that `kubefolio review` asks about, in groups with suggestions."""
 
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 import msgspec
@@ -80,11 +80,6 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         group("commits", "Commit messages", collected["commits"], decisions.commits, "hide"),
     )
     return tuple(listed_group for listed_group in groups if listed_group.answers)
-
-
-def drop_derived(group: Group, names: Names, shown: Collection[FactSet]) -> Group:
-    """Return a group without the aliases that no review asks about."""
-    return replace(group, new=select_asked(group.new, names, shown)) if group.kind == "names" else group
 
 
 def select_asked(undecided: Iterable[str], names: Names, shown: Collection[FactSet]) -> frozenset[str]:
