@@ -63,10 +63,11 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
 
     collected = names.found
     images = sorted(set(map(name_image, collected["images"])))
-    titles = sorted({*collected["names"], *filter(names.is_common_name, collected["applications"])})
+    everyday = names.settled_namespaces
+    titles = sorted({*collected["names"], *everyday, *filter(names.is_common_name, collected["applications"])})
     own = {*names.list_reviewable(), *names.shown_by_stem.intersection(published, names.own)}
-    by_stem = names.shown_by_stem - own
-    software = (name for name in (*titles, *images) if name not in names.own or name in by_stem)
+    need_no_approval = (names.shown_by_stem | everyday) - own
+    software = (name for name in (*titles, *images) if name not in names.own or name in need_no_approval)
     hosts = (*collected["hosts"], *map(image_host, images), *map(url_host, collected["urls"]))
     domains = _group_domains(hosts, shown, names)
     groups = (

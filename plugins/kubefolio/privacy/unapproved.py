@@ -26,10 +26,11 @@ def list_unapproved(names: Names, written: Iterable[str] = (), stored: Iterable[
 
     `stored` are the names that were unapproved when an encrypted snapshot was saved.
     """
-    keys = {key for key in stored if not names.is_public(key)}
+    namespaces = names.open_namespaces
+    keys = {key for key in stored if not names.is_public(key)} - namespaces
     approved: list[str] = []
     for name, parts in names.own.items():
-        if names.is_public(name):
+        if names.is_public(name) or name in namespaces:
             approved.append(name)
         else:
             keys.update(part for part in parts if len(part) >= MIN_LENGTH and not ALIAS.search(part))

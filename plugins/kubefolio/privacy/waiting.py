@@ -70,7 +70,9 @@ def _list_unaccounted(names: Names, shown: Collection[FactSet], real_names: Coll
     if not withheld:
         return frozenset()
     by_stem = (name for facts in shown for name, _ in facts.stems)
-    accounted_for = (*real_names, *by_stem, *names.decisions.names.publish, *names.decisions.deployment)
+    # An everyday namespace is readable, but only `withheld` says whether a longer name waits for it.
+    readable = set(real_names) - names.settled_namespaces
+    accounted_for = (*readable, *by_stem, *names.decisions.names.publish, *names.decisions.deployment)
     withheld.difference_update(map(names.alias_of, accounted_for))
     return frozenset(alias for alias in withheld if not names.is_kept_private(alias))
 

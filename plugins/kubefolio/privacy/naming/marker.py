@@ -108,6 +108,8 @@ class Marker:
             return
         rest = blank(text, cutting)
         for slug in _list_slugs(text):
+            if slug[0] in self.verdicts.open_namespaces:
+                continue
             if key_of(slug[0]) in self.verdicts.refused:
                 yield self._mark(*slug.span(), slug[0])
                 continue

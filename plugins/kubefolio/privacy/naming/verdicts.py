@@ -10,9 +10,9 @@ from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import WELL_KNOWN
 from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, is_distinctive
-from kubefolio.privacy.naming.entries import Entries
+from kubefolio.privacy.naming.entries import Entries, Place
 from kubefolio.privacy.naming.keys import key_of, list_key_runs, name_image, name_repository
-from kubefolio.privacy.naming.vocabulary import Vocabulary, ordinary
+from kubefolio.privacy.naming.vocabulary import Vocabulary, everyday_namespaces, ordinary
 
 _Parts = dict[str, tuple[str, ...]]
 """Names, each with the keys of its parts that nobody else has."""
@@ -37,6 +37,8 @@ class Verdicts:
     """The applications' namespaces, which `found` lacks if Git is the only source."""
     approved: frozenset[str]
     """Names that are public without an entry, such as those in a public repository."""
+    places: tuple[Place, ...] = ()
+    """The namespace and the name of each application."""
     named_by_workloads: frozenset[str] = frozenset()
     """Releases that are published with all their workloads, as `blog` is with `blog-wordpress`."""
 
@@ -64,6 +66,7 @@ class Verdicts:
         searched = {key for key in self.hidden if len(key) >= MIN_LENGTH} | set(filter(is_distinctive, keys))
         if not everything:
             searched -= self.entries.heirs | self.entries.aliased_stems  # the owner's own pages may well name them
+        searched -= self.open_namespaces
         return tuple(KnownValue("name", key, FILE) for key in sorted(searched & self.refused) if not key.isdigit())
 
     @cached_property
@@ -99,6 +102,38 @@ class Verdicts:
     def hidden(self) -> frozenset[str]:
         """The keys of the owner's names that `hide` covers."""
         return self._list_keys(self.entries.is_hidden)
+
+    @cached_property
+    def open_namespaces(self) -> frozenset[str]:
+        """The everyday namespaces whose whole name is shown without an approval. As parts, they stay refused."""
+        if self.decisions.names.others != "ask" or not self.vocabulary.has_software:
+            return frozenset()
+        read = (name for name, field in self.found["names"].items() if field == "namespaces.name")
+        everyday = everyday_namespaces().intersection((*self.namespaces, *read)) & self.refused
+        if not everyday:
+            return everyday
+        # Equal texts stay equal, so showing the namespace would show whatever else has its name.
+        namesakes = set(map(key_of, (*self.found["applications"], *self.found["workloads"], *self.found["nodes"])))
+        namesakes.update(part for name, parts in self.own.items() if "/" in name for part in parts)
+        return frozenset(filterfalse(self._is_closed, everyday - namesakes))
+
+    @cached_property
+    def settled_namespaces(self) -> frozenset[str]:
+        """Those of them that leave nothing to decide. Only a decision on `ai` can publish the application `ai-web`."""
+        if not self.open_namespaces:
+            return self.open_namespaces
+        derived = (name for name in (*self.found["applications"], *self.namespaces) if name not in self.own)
+        return self.open_namespaces.difference(*map(list_key_runs, derived))
+
+    def _is_closed(self, namespace: str) -> bool:
+        """Return whether the owner keeps a namespace private, or hides all that runs in it."""
+        if any(map(self.entries.is_kept_private, list_key_runs(namespace))):
+            return True
+        inside = [name for home, name in self.places if home == namespace]
+        return bool(inside) and all(map(self._has_hidden_part, inside))
+
+    def _has_hidden_part(self, name: str) -> bool:
+        return any(run in self.hidden or self.entries.is_hidden(run) for run in list_key_runs(name))
 
     @cached_property
     def spelled_out(self) -> frozenset[str]:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Collection, Mapping
 from functools import cache, cached_property
 
+from kubefolio.core.files import package_path
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.software import list_publishers
@@ -107,6 +108,13 @@ class Vocabulary:
 @cache
 def ordinary() -> frozenset[str]:
     return frozenset(map(plain, LISTS["ordinary"]))
+
+
+@cache
+def everyday_namespaces() -> frozenset[str]:
+    """Return the names that many owners give to a namespace. Unlike ordinary words, they explain no other name."""
+    lines = package_path("assets/namespaces.txt").read_text("utf-8").splitlines()
+    return frozenset(line.partition(" ")[0] for line in lines if not line.startswith("#"))
 
 
 @cache
