@@ -23,7 +23,7 @@ from kubefolio.model.grouping.drafts import list_drafts
 from kubefolio.model.grouping.short_names import add_short_names, find_stems
 from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
-from kubefolio.model.software import plain, software_catalogue
+from kubefolio.model.software import find_reworded, plain, reword, software_catalogue
 from kubefolio.model.status.drift import Comparison, compare_with_git
 from kubefolio.model.status.health import NOTHING_RUNS, Health, add_dead_ends, deny_serving, judge_health, name_status
 from kubefolio.model.status.partial_look import qualify, qualify_version
@@ -86,6 +86,7 @@ def _finish(
     if draft.stated_name:
         draft.former.append((draft.namespace, draft.name))
         software = listed or catalogue.find(draft.stated_name, (), ()) or software
+    reworded = find_reworded(software.id if software else draft.stated_name or draft.name, facts)
     return Application(
         name=draft.stated_name or draft.name,
         namespace=draft.namespace,
@@ -106,7 +107,8 @@ def _finish(
         version_verdict=version_verdict,
         commit_tag=find_commit_tag(draft, listed, catalogue) if version_verdict == NO_VERSION else "",
         git_verdict=qualify(_compare_whole(draft, facts, version.image), draft, facts),
-        software=software,
+        software=software and reword(software, facts),
+        icon=reworded.icon if reworded else "",
         zone="unknown" if isinstance(exposure, NotKnown) else exposure.value,
         ways=ways,
         exposure=exposure,

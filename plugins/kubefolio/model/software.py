@@ -3,6 +3,9 @@
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache, lru_cache
+from itertools import accumulate
+
+from msgspec.structs import replace
 
 from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
@@ -24,12 +27,16 @@ __all__ = [
     "GENERAL",
     "MIN_LETTERS",
     "MIRRORED",
+    "PLAIN_ICON",
     "TABLE",
+    "RewordedSoftware",
     "SoftwareCatalogue",
     "describe",
+    "find_reworded",
     "our_software",
     "plain",
     "read_rows",
+    "reword",
     "software_catalogue",
 ]
 
@@ -39,6 +46,8 @@ MIRRORED = "mirrored-"
 """Rancher mirrors `coredns/coredns` as `rancher/mirrored-coredns-coredns`."""
 MIN_LETTERS = 4
 """An image's name needs this many letters to count as part of an application's name: `loki` does, `db` doesn't."""
+PLAIN_ICON = "kubernetes"
+"""Stands for an icon that the public site withholds."""
 _MANY = 16_384
 """Answers to remember: one application asks about each of its images many times."""
 _STAGES = frozenset[str]().union(*STAGES)
@@ -72,6 +81,13 @@ _CONTROLLERS = {
     "io.cilium/gateway-controller": "cilium",
     "gateway.envoyproxy.io/gatewayclass-controller": "envoy-gateway",
 }
+
+
+class RewordedSoftware(Software, frozen=True):
+    """What the public site says about software whose own name, description or icon could name a hidden program.
+
+    It stands beside the owner's entries in `FactSet.software`, but is never stored, and recognises nothing.
+    """
 
 
 def _is_everyday(image_name: str) -> bool:
@@ -141,6 +157,12 @@ class SoftwareCatalogue:
     def is_stated(self, name: str) -> bool:
         """Return whether the site's configuration adds software of this name to the catalogue."""
         return plain(name) in self._stated
+
+    def of_beginning(self, name: str) -> Software | None:
+        """Return the software of this name, else the one that the name's first words are the name of."""
+        words = re.findall(r"[a-z0-9]+", name.lower())
+        beginnings = [beginning for beginning in accumulate(words) if len(beginning) >= MIN_LETTERS]
+        return next(filter(None, map(self.by_name.get, (plain(name), *reversed(beginnings)))), None)
 
     def of_image(self, image: str) -> Software | None:
         """Return the software of an image, whatever registry or mirror it comes from."""
@@ -356,7 +378,20 @@ def our_software() -> SoftwareCatalogue:
 @once
 def software_catalogue(facts: FactSet) -> SoftwareCatalogue:
     """Return the software catalogue with the entries that the site's configuration adds."""
-    return SoftwareCatalogue((*facts.software, *read_rows())) if facts.software else our_software()
+    stated = [row for row in facts.software if not isinstance(row, RewordedSoftware)]
+    return SoftwareCatalogue((*stated, *read_rows())) if stated else our_software()
+
+
+def find_reworded(software_id: str, facts: FactSet) -> RewordedSoftware | None:
+    """Return what the public site says about software instead of the catalogue. The owner's own entry comes first."""
+    row = next((row for row in facts.software if row.id == software_id), None)
+    return row if isinstance(row, RewordedSoftware) else None
+
+
+def reword(software: Software, facts: FactSet) -> Software:
+    """Return recognised software with the name, description and icon that pages may show."""
+    row = find_reworded(software.id, facts)
+    return replace(software, name=row.name, what=row.what, que=row.que, icon=row.icon) if row else software
 
 
 @once

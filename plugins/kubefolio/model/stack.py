@@ -13,7 +13,7 @@ from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.software import Group, Software
 from kubefolio.model.applications import applications
 from kubefolio.model.platform import platform
-from kubefolio.model.software import software_catalogue
+from kubefolio.model.software import reword, software_catalogue
 from kubefolio.model.version import SUITES
 
 GROUPS: Mapping[Group, str] = {
@@ -81,7 +81,7 @@ def _from_images(facts: FactSet) -> Iterator[Recognised]:
             if software := catalogue.of_image(container.image):
                 image = parse_image(container.image)
                 tag = "" if software.id in SUITES else image.tag
-                recognised = _recognise(software, tag or workload.tracking.version)
+                recognised = _recognise(reword(software, facts), tag or workload.tracking.version)
                 if image.name == software.id:
                     yield recognised
                 else:

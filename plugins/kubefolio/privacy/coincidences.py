@@ -14,7 +14,7 @@ from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue, is_distinctive
 from kubefolio.privacy.names import Names
 from kubefolio.privacy.nodes import is_public_anyway
-from kubefolio.privacy.shipped import read_assets, read_our_text
+from kubefolio.privacy.shipped import read_assets, read_our_text, read_page_sources
 from kubefolio.privacy.unapproved import list_our_words
 
 _COMPOUND = re.compile(rb"\b\w++(?:-++\w++)+")
@@ -35,7 +35,10 @@ def list_coincidences(
     unexplained = set(found) - find_in_inputs(found, names, inputs)
     nodes = {known for known in unexplained if known.kind == "node"}
     ours = {node for node in nodes if _is_common_word(node.value, names)}
-    ours |= _find(unexplained - ours, names, _read_shipped())
+    hidden = {known for known in unexplained if known.kind == "name" and names.is_hidden(known.value)}
+    # A word in the catalogue, a style sheet or an icon can't explain a hidden name on a page.
+    ours |= _find(hidden, names, map(str.encode, read_page_sources()))
+    ours |= _find(unexplained - hidden - ours, names, _read_shipped())
     ours |= _find(nodes - ours, names, _add_anchors(pages))
     return {known.value for known in ours}
 

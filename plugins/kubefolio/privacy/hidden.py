@@ -48,9 +48,9 @@ class HiddenApplications:
         every = () if isinstance(known, Missing) else known
         self._are_unknown = isinstance(known, Missing)
         self._hidden = [each for each in every if each.is_hidden]
-        self._listed = [each for each in every if not each.is_hidden]
+        self.listed = [each for each in every if not each.is_hidden]
         self._places = self._find_own(_list_places)
-        self._listed_places = set().union(*map(_list_places, self._listed))
+        self._listed_places = set().union(*map(_list_places, self.listed))
         self._own_names = self._find_own(lambda application: [application.name])
         shared = {pod.namespace for pod in seen(public.pods) if (pod.namespace, pod.name) not in self._places}
         self._namespaces = self._find_own(lambda application: [application.namespace]) - shared - {""}
@@ -69,7 +69,7 @@ class HiddenApplications:
 
     def _find_own(self, list_values: Callable[[Application], Iterable[Any]]) -> set[Any]:
         """Return the values that hidden applications have, and no other application."""
-        return set().union(*map(list_values, self._hidden)).difference(*map(list_values, self._listed))
+        return set().union(*map(list_values, self._hidden)).difference(*map(list_values, self.listed))
 
     def _may_own(self, row: Row) -> bool:
         """Return whether a row without an application may be a hidden one's, as any row in its namespace may."""

@@ -10,10 +10,13 @@ from babel.dates import get_day_names, get_month_names
 
 from kubefolio.core.files import list_package_files, package_path
 from kubefolio.core.language import list_languages
-from kubefolio.model.software import read_rows
+from kubefolio.model.software import our_software, plain, read_rows
+from kubefolio.privacy.known import KnownIndex, KnownValue
 
 _THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""
+_OF_COMMANDS = ("cli", "scaffold", "assets/deploy")
+"""Folders that write to the terminal, or files that no site publishes."""
 _DOCSTRING = re.compile(r'\n *"""[^"]*(?:"(?!""$)[^"]*)*"""$', re.MULTILINE)
 _COMMENT = re.compile(r"# (?<![^\n ]# ).*")
 _PATTERN = re.compile(r'compile(?:_later)?\((?:\s*r?f?"[^"\n]*")+')
@@ -31,14 +34,59 @@ def read_our_text() -> str:
 def read_our_texts() -> Iterator[str]:
     """Yield the same in parts, which takes less memory."""
     yield from (f"{row.what} {row.que}" for row in read_rows())
-    for file, template in read_starter().items():
-        yield f"{file}\n{_UNPUBLISHED_LINE.sub('', template)}"
-    for path in _list_our_files():
-        text = path.read_text("utf-8", "replace")
-        yield _drop_unwritten(text) if path.suffix == ".py" else text
+    yield from read_styles_and_scripts()
+    yield from map(_read_source, _list_our_files(".py", ".j2", ".html", ".xml", in_commands=True))
+    yield from read_page_sources()
+
+
+def read_styles_and_scripts() -> Iterator[str]:
+    """Yield our own style sheets and scripts."""
+    return (path.read_text("utf-8", "replace") for path in _list_our_files(".css", ".js"))
+
+
+def read_page_sources() -> Iterator[str]:
+    """Yield what pages are made from, whatever a cluster runs. The catalogue and the styles aren't a part of that."""
+    yield _read_page_texts()
+    yield _read_code()
+
+
+@cache
+def is_on_our_pages(name: str) -> bool:
+    """Return whether a page can have a name without any application of that name, so that finding it proves nothing.
+
+    Our code names many programs in order to recognise them, so for those, only templates and messages count.
+    """
+    index = KnownIndex([KnownValue("name", name, "")])
+    texts = [_read_page_texts()] if plain(name) in our_software().by_name else read_page_sources()
+    return any(any(index.find(_encode_in_lowercase(text))) for text in texts)
+
+
+@cache
+def _encode_in_lowercase(text: str) -> bytes:
+    return text.encode().lower()
+
+
+@cache
+def _read_page_texts() -> str:
+    """Return the starter, the templates and the messages, in all languages."""
+    texts = [f"{file}\n{_UNPUBLISHED_LINE.sub('', template)}" for file, template in read_starter().items()]
+    texts += sorted(list_scaffolded_lines())
+    files = (*_list_our_files(".j2", ".html", ".xml", ".po"), *_list_theme_templates())
+    texts += [path.read_text("utf-8", "replace") for path in files]
     for language in list_languages():
-        yield from get_month_names(locale=language).values()
-        yield from get_day_names(locale=language).values()
+        texts += get_month_names(locale=language).values()
+        texts += get_day_names(locale=language).values()
+    return "\n".join(texts)
+
+
+@cache
+def _read_code() -> str:
+    return "\n".join(map(_read_source, _list_our_files(".py")))
+
+
+def _read_source(path: Path) -> str:
+    text = path.read_text("utf-8", "replace")
+    return _drop_unwritten(text) if path.suffix == ".py" else text
 
 
 @cache
@@ -73,10 +121,15 @@ def read_assets() -> Iterator[bytes]:
                 yield b"%b\n%b" % (path.name.encode(), path.read_bytes())
 
 
-def _list_our_files() -> Iterator[Path]:
-    for path in map(Path, list_package_files()):
-        if path.suffix in (".py", ".j2", ".html", ".xml", ".css", ".js", ".po"):
-            yield path
+def _list_our_files(*suffixes: str, in_commands: bool = False) -> Iterator[Path]:
+    """Yield the package's files of some types: those that only commands use, or all the others."""
+    folders = tuple(str(package_path(folder)) for folder in _OF_COMMANDS)
+    for file in list_package_files():
+        if file.endswith(suffixes) and file.startswith(folders) == in_commands:
+            yield Path(file)
+
+
+def _list_theme_templates() -> Iterator[Path]:
     for templates in _list_theme_folders():
         yield from templates.glob("*.html")
         yield from templates.glob("partials/**/*.html")

@@ -128,9 +128,8 @@ def record_state(
     is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
     path = Path(settings.history)
     had_conflict = is_in_conflict(path)
-    write_history(
-        path, cluster.facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public
-    )
+    facts = edition.reword(cluster).facts
+    write_history(path, facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public)
     if had_conflict:
         command = f"git add {shlex.quote(path.name)}"
         warn(Remark(f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"))

@@ -6,7 +6,7 @@ from functools import cache
 from kubefolio.core.mermaid import LIBRARY, read_mermaid
 from kubefolio.privacy.as_read import is_search_index
 from kubefolio.privacy.known import KnownIndex, KnownValue
-from kubefolio.privacy.shipped import read_our_text
+from kubefolio.privacy.shipped import read_page_sources, read_styles_and_scripts
 
 _CODE_FILE = re.compile(r"\.(?:[cm]?js|css)(?:\.map)?(?:\.gz|\.br)?$")
 _CODE_SIGN = re.compile(rb"\) ?\{|=>|\}\.")
@@ -39,4 +39,5 @@ def is_usual_in_libraries(kind: str, value: str) -> bool:
 def _is_word_of_programmers(name: str) -> bool:
     """Return whether our own code or our copy of Mermaid has a name, neither of which knows any cluster."""
     index = KnownIndex([KnownValue("name", name, "")])
-    return any(any(index.find(code.lower())) for code in (read_our_text().encode(), read_mermaid()[LIBRARY]))
+    ours = map(str.encode, (*read_page_sources(), *read_styles_and_scripts()))
+    return any(any(index.find(code.lower())) for code in (*ours, read_mermaid()[LIBRARY]))

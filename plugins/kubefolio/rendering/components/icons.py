@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
-from itertools import accumulate
 
 from markupsafe import Markup
 
-from kubefolio.model.software import MIN_LETTERS, our_software, plain, read_rows
+from kubefolio.model.software import our_software, read_rows
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
 
@@ -49,8 +48,7 @@ def find_slug(name: str) -> str:
     first = next(iter(words), "")
     if first in OTHERS:
         return OTHERS[first] or first
-    beginnings = [beginning for beginning in accumulate(words) if len(beginning) >= MIN_LETTERS]
-    software = next(filter(None, map(our_software().by_name.get, (plain(name), *reversed(beginnings)))), None)
+    software = our_software().of_beginning(name)
     return software.icon if software else name if name in SLUGS else ""
 
 

@@ -13,7 +13,7 @@ from kubefolio.facts.software import Software
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.layers import GATEWAY, PLATFORM_LAYERS, TUNNEL
-from kubefolio.model.software import software_catalogue
+from kubefolio.model.software import reword, software_catalogue
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import World
@@ -81,6 +81,7 @@ def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None
             continue
         for container in workload.containers:
             software = catalogue.of_image(container.image)
+            software = software and reword(software, world.facts)
             if software and not _is_main(software, owner):
                 yield software, owner, parse_image(container.image).tag
 

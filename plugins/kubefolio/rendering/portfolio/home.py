@@ -16,7 +16,7 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
 from kubefolio.measures.availability import read_window
 from kubefolio.model.applications import Application, find_group, is_switched_off
-from kubefolio.model.software import describe
+from kubefolio.model.software import describe, find_reworded
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, DELIVERY, RELIABILITY, relative
@@ -225,6 +225,8 @@ class Running:
     state: State | None = None
     """Only set if it's unhealthy."""
     version: str = ""
+    icon: str = ""
+    """Only set if the icon isn't to be found by the name."""
 
 
 def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
@@ -249,7 +251,7 @@ def _running(world: World, application: Application, words: str) -> Running:
     name = application.short_name
     if application.software and application.software.name:
         name = application.software.name
-    return Running(words or application.short_name, name, state if state.is_trouble else None)
+    return Running(words or application.short_name, name, state if state.is_trouble else None, icon=application.icon)
 
 
 def list_platform(world: World) -> tuple[Running, ...]:
@@ -263,7 +265,9 @@ def list_platform(world: World) -> tuple[Running, ...]:
     for software_id in PLATFORM:
         part = by_id.get(software_id)
         if part:
-            running.append(Running(describe(part.software), part.name, version=part.version))
+            reworded = find_reworded(software_id, world.facts)
+            icon = reworded.icon if reworded else ""
+            running.append(Running(describe(part.software), part.name, version=part.version, icon=icon))
     return tuple(running[:MAX_RUNNING])
 
 

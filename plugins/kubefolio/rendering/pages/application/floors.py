@@ -18,7 +18,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import name_class
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import selects
-from kubefolio.model.software import plain, software_catalogue
+from kubefolio.model.software import plain, reword, software_catalogue
 from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.version import COMMIT
 from kubefolio.privacy.aliases import if_public
@@ -252,7 +252,7 @@ def _describe_version(world: World, placement: _Placement, version: str) -> str:
     if COMMIT.fullmatch(image.tag):
         return ""
     if not placement.workload and (software := software_catalogue(world.facts).by_name.get(plain(image.name))):
-        return f"{software.name} {image.tag}".strip()
+        return f"{reword(software, world.facts).name} {image.tag}".strip()
     return image.tag and short_revision(image.tag)
 
 
