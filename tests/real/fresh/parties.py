@@ -19,6 +19,7 @@ import yaml
 
 from tests.deploy.rendered import containers_of, pod_of
 from tests.forking import forked
+from tests.model.manifests import thing
 from tests.real.servers import helm
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.programs import find_kubectl
@@ -116,6 +117,23 @@ class Collector:
         )
         (self.job,) = (manifest for manifest in manifests if manifest["kind"] == "CronJob")
         self.kubeconfig = world.cluster.kubeconfig_for(f"{self.name}/{self.name}")
+
+    def list_running(self):
+        """Return the Job and the pod that the collector sees of itself: it reads from an init container."""
+        template = self.job["spec"]["jobTemplate"]["spec"]
+        place = f"{self.name}/{self.name}-29980817"
+        owner = {"apiVersion": "batch/v1", "uid": "1", "controller": True}
+        of_job = [owner | {"kind": "CronJob", "name": self.name}]
+        of_pod = [owner | {"kind": "Job", "name": f"{self.name}-29980817"}]
+        waiting = {"name": "push", "state": {"waiting": {"reason": "PodInitializing"}}}
+        status = {"phase": "Pending", "containerStatuses": [waiting]}
+        labels = template["template"]["metadata"]["labels"]
+        return [
+            thing("batch/v1", "Job", place, template, status={"active": 1}, ownerReferences=of_job),
+            thing(
+                "v1", "Pod", f"{place}-x7k2p", pod_of(self.job), status=status, ownerReferences=of_pod, labels=labels
+            ),
+        ]
 
     def attempt(self):
         """Run the containers in new volumes, until one fails. Return the last one's result."""

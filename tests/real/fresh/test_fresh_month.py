@@ -100,7 +100,9 @@ class _Month:
 
     def search(self, text):
         files = [file for file in self.served.rglob("*") if file.is_file()]
-        return [file.name for file in files if text.lower().encode() in file.read_bytes().lower()]
+        files.remove(self.served / "cluster/assets/kubefolio.css")  # on every site, it lists all icons
+        contents = {file: f"{file.relative_to(self.served)} ".encode() + file.read_bytes() for file in files}
+        return [file for file, content in contents.items() if text.lower().encode() in content.lower()]
 
     def add_node(self):
         self.world.cluster.create_many([node(NEW_NODE)])
@@ -123,6 +125,14 @@ class _Month:
         self.laptop.run("kubefolio build")
         self.push()
 
+    def watch_first_run(self):
+        """The collector sees its own pod, which is still initializing. That must not count against its health."""
+        self.world.cluster.create_many(self.collector.list_running())
+        self.collector.run()
+        self.publish()
+        assert re.search(r"is healthy|All good", self.get(f"cluster/applications/{self.collector.name}/"))
+        self.world.cluster.kubectl("-n", self.collector.name, "delete", "jobs,pods", "--all", "--wait=false")
+
     def add_application(self):
         assert not self.search("miniflux")
         self.world.cluster.create_many(application("miniflux"))
@@ -131,6 +141,7 @@ class _Month:
         assert "2.2.13" in self.get("cluster/applications/miniflux/")
 
     def hide_name(self):
+        self.collector.run()
         assert self.search("qbittorrent")
         decisions = yaml.safe_load((self.site / "public.yml").read_text())
         decisions["names"]["hide"] = ["qbittorrent"]
@@ -163,7 +174,7 @@ def month(way, start_apiserver, servers, serve_site, tmp_path):
     cluster = start_apiserver(crds=build_crds(), audit=False)
     objects = [thing("v1", "Namespace", "/argocd"), node("cellar-m720-a")]
     cluster.create_many([*objects, *application("jellyfin"), *application("qbittorrent")])
-    world = World(tmp_path, cluster, datetime.now(UTC))
+    world = World(tmp_path, cluster, datetime.now(UTC) - timedelta(days=1))  # the API server's clock fits day 1
     world.run("git init --bare --initial-branch=main host/ann/notes", tmp_path, tmp_path)
     host = servers.enter_context(running_code_host(tmp_path / "host", TOKEN))
     return _Month(world, f"{host}/ann/notes", way, serve_site)
@@ -185,6 +196,7 @@ def test_the_served_site_follows_the_cluster_for_a_month(month, days_between_bui
     assert re.search("! Collector +hasn't pushed yet", month.doctor())
     month.record_without_collector()
     events = {
+        1: month.watch_first_run,
         3: month.add_node,
         12: month.add_application,
         17: month.hide_name,
