@@ -20,7 +20,7 @@ from kubefolio.facts.past.merging import merge_histories
 from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.recording.history import read_lines
 from tests.privacy.releases import release
-from tests.privacy.test_encrypted_snapshot import KEY, OTHER_KEY, VARIABLE, commit, site, write_cluster  # noqa: F401
+from tests.privacy.test_encrypted_snapshot import KEY, NODE, OTHER_KEY, VARIABLE, commit, site, write_cluster  # noqa: F401
 from tests.scaffold.test_beside import git
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -112,6 +112,18 @@ def test_a_new_key_keeps_the_collectors_days(monkeypatch, tmp_path):
     Path("../volume/snapshot.age").unlink()
     collect(3)
     assert read_days() == (3, [0, 1, 2, 3])
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_away_from_the_cluster_the_hook_has_the_collectors_names(tmp_path, monkeypatch):
+    run("init", "--deploy=pages", "--collector", "--yes", day=0)
+    collect(1)
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "empty"))
+    Path("../dump.json").write_text("no answer")
+    Path("docs/index.md").write_text(f"# Home\n\nI cleaned {NODE}.\n")
+    result = CliRunner().invoke(main, ["check", "--skip-site"])
+    assert (result.exit_code, "docs/index.md:3" in result.output) == (1, True), result.output
 
 
 @pytest.mark.parametrize("cut", [1, 7, 20])

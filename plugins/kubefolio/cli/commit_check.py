@@ -31,6 +31,7 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.callbacks import Remark, ignore
 from kubefolio.pipeline.edition import list_scan_names
 from kubefolio.pipeline.own_pages.own_texts import read_own_words
+from kubefolio.pipeline.reading.collected import has_snapshot
 from kubefolio.pipeline.reading.last_data import list_last_data
 from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.pipeline.reading.losses import lists_nothing
@@ -192,7 +193,7 @@ def _find_snapshot(own: Settings) -> str:
     if read_mode() == "live":  # the pod reads the cluster, so a snapshot may be of any age
         return ""
     candidates = [own.snapshot] if own.cluster_names else [own.snapshot, name_snapshot()]
-    return next((file for file in candidates if file and Path(file).is_file()), "")
+    return next((file for file in candidates if file and has_snapshot(Path(file))), "")
 
 
 def _recall_cluster_id(own: Settings) -> str:

@@ -19,8 +19,9 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import EDITION, export_overrides, override
 from kubefolio.config.settings import Settings
 from kubefolio.pipeline.publish.committed_history import copy_committed_history
+from kubefolio.pipeline.reading.collected import has_snapshot
 from kubefolio.privacy.blocked import find_blocked
-from kubefolio.scaffold.layout import find_pipeline, find_values, read_if_there
+from kubefolio.scaffold.layout import find_pipeline, find_values, has_collector, read_if_there
 from kubefolio.scaffold.own_build import list_own_builds
 from kubefolio.scaffold.pipelines import list_snapshots, name_build
 from kubefolio.scaffold.repository import find_repository
@@ -44,11 +45,10 @@ _KINDS = {
 
 def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]:
     """Yield whether the site builds on this computer, and what its pages won't be allowed to load."""
-    has_snapshots = all(Path(file).exists() for _, file, _ in list_snapshots(settings))
     if values.get("mode") != "image":
         command = "kubefolio build --no-strict"
     else:
-        command = name_build(settings) if has_snapshots else "kubefolio build"
+        command = name_build(settings) if _has_snapshots(settings) else "kubefolio build"
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         build = _build(command, folder, find_edition(values))
         yield build
@@ -67,10 +67,18 @@ def check_pages_build(settings: Settings) -> Finding:
         if "private" in (named or [read_default_edition()]):
             text = f"would publish the private site. Set {EDITION} to public for its build"
             return Finding("error", text, file=pipeline.as_posix())
-    if not all(Path(file).exists() for _, file, _ in list_snapshots(settings)):
+    if _has_snapshots(settings):
+        command = name_build(settings)
+    elif has_collector():  # it hasn't pushed yet, and will read what this computer does
+        command = "kubefolio build"
+    else:
         return Finding("skipped", "not checked: the snapshot is on a collector's branch", "Build")
     with TemporaryDirectory(prefix="kubefolio-") as folder:
-        return _build(name_build(settings), folder, "public")
+        return _build(command, folder, "public")
+
+
+def _has_snapshots(settings: Settings) -> bool:
+    return all(has_snapshot(Path(file)) for _, file, _ in list_snapshots(settings))
 
 
 def _build(command: str, folder: str, edition: str) -> Finding:

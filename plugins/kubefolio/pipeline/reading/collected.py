@@ -31,6 +31,14 @@ def name_branch(folder: str) -> str:
     return f"snapshots/{name_collector(folder)}"
 
 
+def has_snapshot(path: Path) -> bool:
+    """Return whether a site's snapshot is at its path, or on its collector's branch."""
+    if path.is_file():
+        return True
+    _, collected = _read_branch(path)
+    return bool(collected)
+
+
 def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     """Return the newer of a site's snapshot and its collector's, with the histories that are in both.
 

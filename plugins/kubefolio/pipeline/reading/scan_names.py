@@ -14,8 +14,9 @@ from kubefolio.facts.base import UNREAD, Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.pipeline.edition import Edition, list_scan_names
+from kubefolio.pipeline.reading.collected import open_newest
 from kubefolio.pipeline.reading.losses import find_shortfall, is_other_cluster, list_lacking
-from kubefolio.pipeline.reading.snapshots import Snapshot, open_snapshot
+from kubefolio.pipeline.reading.snapshots import Snapshot
 from kubefolio.pipeline.stated.statements import add_statements
 
 
@@ -41,7 +42,7 @@ def open_for_names(facts: FactSet, settings: Settings, config_file: Path) -> Sna
         file = config_file.with_name(ENCRYPTED_FILE)
     if is_encrypted(file):
         with suppress(KubefolioError):  # there's none, or no key for it
-            snapshot = open_snapshot(file, settings.aliases)
+            snapshot = open_newest(file, settings.aliases)
             has_own = facts.edition == "private" and _has_all_names(facts, [facts])
             if is_other_cluster(snapshot.facts, facts) or not has_own:
                 return snapshot
