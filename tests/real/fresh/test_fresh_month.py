@@ -130,7 +130,7 @@ class _Month:
         self.world.cluster.create_many(self.collector.list_running())
         self.collector.run()
         self.publish()
-        assert re.search(r"is healthy|All good", self.get(f"cluster/applications/{self.collector.name}/"))
+        assert "is scheduled" in self.get(f"cluster/applications/{self.collector.name}/")
         self.world.cluster.kubectl("-n", self.collector.name, "delete", "jobs,pods", "--all", "--wait=false")
 
     def add_application(self):
