@@ -71,6 +71,13 @@ def test_a_decision_after_the_snapshot_counts_with_the_key_and_is_not_guessed_wi
     assert find_in_snapshot(saved, OTHER_KEY, names=later).doubt
 
 
+def test_a_name_that_is_published_with_a_hidden_applications_image_does_not_wait():
+    image = "ghcr.io/ada/zither"
+    facts = read_releases(release("attic", "attic", app=f"{image}:1.0.0"), [deployment("apps/zither", "nginx:1")])
+    decisions = {"names": Choice(publish=(image,), hide=("attic",)), "key": redactor().names.key}
+    assert find_in_snapshot(public(facts, **decisions), **decisions) == find_live(facts, **decisions)
+
+
 def test_a_new_pattern_and_a_snapshot_without_its_aliases_give_no_number():
     saved = public(FACTS)
     assert find_in_snapshot(saved, names=Choice(publish=("ghcr.io/ada/*",))).doubt

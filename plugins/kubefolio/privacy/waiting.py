@@ -38,6 +38,7 @@ def find_waiting(names: Names, shown: Collection[FactSet]) -> Waiting:
     undecided = names.list_undecided()
     real_names = {name for name, parts in names.own.items() if not any(map(ALIAS.search, parts))}
     readable = frozenset(map(names.alias_of, real_names.intersection(undecided) - _list_published_paths(names)))
+    readable -= _list_published_parts(names, shown)
     withheld = _list_unaccounted(names, shown, real_names)
 
     is_unrecorded = any(facts.withheld is None for facts in shown) and not real_names.issuperset(names.own)
@@ -62,6 +63,15 @@ def _list_published_paths(names: Names) -> set[str]:
     """Return a snapshot's images and repositories whose host has an alias, while `names.publish` spells it out."""
     published = {entry.lower().partition("/")[2] for entry in names.decisions.names.publish if "/" in entry}
     return {name for name in names.own if ALIAS.match(name) and name.lower().partition("/")[2] in published}
+
+
+def _list_published_parts(names: Names, shown: Collection[FactSet]) -> set[str]:
+    """Return the aliases of the names that are published as parts of an image, which a snapshot may no longer have."""
+    if not shown or any(facts.withheld is None for facts in shown):
+        return set()
+    paths = (entry for entry in names.decisions.names.publish if "/" in entry and "*" not in entry)
+    parts = {names.alias_of(part) for path in paths for part in names.own_parts(path)}
+    return parts.difference(*(facts.withheld or () for facts in shown))
 
 
 def _list_unaccounted(names: Names, shown: Collection[FactSet], real_names: Collection[str]) -> frozenset[str]:
