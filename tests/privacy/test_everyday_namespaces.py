@@ -6,7 +6,9 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
+from kubefolio.model.applications import applications
 from kubefolio.pipeline.edition import refuse_unapproved
+from kubefolio.privacy.applications.spellings import list_former_aliases
 from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.naming.vocabulary import everyday_namespaces
 from kubefolio.privacy.redact import Redactor
@@ -14,7 +16,7 @@ from kubefolio.privacy.review import list_groups, make_decisions
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.moved import list_moved_pages
-from tests.model.manifests import deployment, thing
+from tests.model.manifests import deployment, labels, thing
 from tests.privacy import public, redactor
 from tests.privacy.releases import DOMAIN, release
 from tests.privacy.test_one_count import ALIAS_OF, OTHER_KEY, find_in_snapshot, find_live
@@ -48,6 +50,7 @@ def test_an_everyday_namespace_is_shown_and_waits_for_nothing(namespace):
     [
         pytest.param(application("default/gaming", "nginx:1"), id="application"),
         pytest.param(application("default/web", "ghcr.io/gaming/nginx:1"), id="image"),
+        pytest.param(application("default/web", "ghcr.io/ada/zither:gaming"), id="tag"),
         pytest.param(thing("v1", "Node", "/gaming"), id="node"),
     ],
 )
@@ -121,3 +124,42 @@ def test_a_page_under_the_former_alias_leads_to_the_new_one_even_without_the_key
     (new,) = list_pages(shown) - before
     assert list_moved_pages((Cluster("", shown),), Places())[old] == [new]
     assert b"gaming" not in encode_snapshot(public(saved, names=Choice(alias=("gaming",))))
+
+
+@pytest.mark.parametrize(
+    "longer",
+    [
+        pytest.param([application("default/gaming-web", "nginx:1")], id="application"),
+        pytest.param(release("web", host="gaming", app="nginx:1"), id="host"),
+    ],
+)
+def test_a_url_keeps_its_alias_if_a_redirect_would_give_another_name_away(longer):
+    facts = build_cluster("gaming", application("media/ollama"), *longer)
+    domains = Choice(publish=(DOMAIN,))
+    before = public(facts, names=Choice(others="alias"), domains=domains)
+    shown = public(facts, domains=domains)
+    assert not list_former_aliases(shown)
+    assert set(World(shown).application_pages.values()) == set(World(before).application_pages.values())
+
+
+def test_a_release_that_is_named_after_the_namespace_is_grouped_as_on_the_private_site():
+    by_flux = {"helm.toolkit.fluxcd.io/name": "grafana", "helm.toolkit.fluxcd.io/namespace": "flux-system"}
+    by_helm = labels(instance="loki-finance", managed_by="Helm") | {"helm.sh/chart": "loki-1.0.0"}
+    with_flux = [
+        thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "flux-system/grafana", {"targetNamespace": "finance"}),
+        deployment("finance/finance-grafana", "grafana/grafana:11.0.0", labels=by_flux),
+        deployment("finance/finance-grafana-db", "postgres:17", labels=labels(instance="finance-grafana")),
+    ]
+
+    def count_workloads(facts):
+        return {each.name: len(each.workloads) for each in applications(facts)}
+
+    for objects in (with_flux, [deployment("finance/loki", "grafana/loki:3.0.0", labels=by_helm)]):
+        facts = build_cluster("finance", *objects)
+        assert count_workloads(public(facts)) == count_workloads(facts)
+
+
+def test_a_label_of_a_metric_only_shows_the_whole_name():
+    texts = redactor(build_cluster("home-automation")).texts
+    assert texts.label("home-automation") == "home-automation"
+    assert texts.label("home-automation-web") == f"{ALIAS_OF('home-automation')}-web"

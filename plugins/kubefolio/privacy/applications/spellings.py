@@ -6,10 +6,12 @@ Without the alias key, they name nothing. They do tell how many such spellings t
 same public one (all hidden ones do), and whether a short name is shared.
 
 An everyday namespace that is in a URL stands unhashed beside its former alias, so any build can redirect from that.
+It doesn't if other names have that alias, since the pair would give them away.
 """
 
 from collections.abc import Callable, Collection, Iterator
 from functools import cached_property
+from itertools import filterfalse
 
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
@@ -57,8 +59,8 @@ def list_former_aliases(facts: FactSet) -> dict[str, str]:
 
 
 def _find_in_urls(listed: list[Application], names: Names) -> frozenset[str]:
-    """Return the everyday namespaces that tell an application's page from that of a namesake."""
-    everyday = names.open_namespaces
+    """Return the everyday namespaces that tell a page from that of a namesake, and that may have a redirect."""
+    everyday = frozenset(filterfalse(names.verdicts.is_in_other_names, names.open_namespaces))
     folders = name_folders(listed) if everyday else {}
     keys = (application.key for application, folder in folders.items() if folder != application.name)
     return everyday.intersection(step for key in keys for text in key for step in text.split("/"))

@@ -1,11 +1,13 @@
 """The third question about a name: is it the owner's, and may the site show it?"""
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import cached_property
 from itertools import accumulate, filterfalse
 
 from kubefolio.core.frozen import frozen
+from kubefolio.facts.image import parse_image
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import WELL_KNOWN
@@ -115,6 +117,7 @@ class Verdicts:
         # Equal texts stay equal, so showing the namespace would show whatever else has its name.
         namesakes = set(map(key_of, (*self.found["applications"], *self.found["workloads"], *self.found["nodes"])))
         namesakes.update(part for name, parts in self.own.items() if "/" in name for part in parts)
+        namesakes.update(parse_image(image).tag for image in self.found["images"])
         return frozenset(filterfalse(self._is_closed, everyday - namesakes))
 
     @cached_property
@@ -126,11 +129,26 @@ class Verdicts:
         return self.open_namespaces.difference(*map(list_key_runs, derived))
 
     def _is_closed(self, namespace: str) -> bool:
-        """Return whether the owner keeps a namespace private, or hides all that runs in it."""
+        """Return whether an everyday namespace needs its alias."""
         if any(map(self.entries.is_kept_private, list_key_runs(namespace))):
             return True
         inside = [name for home, name in self.places if home == namespace]
-        return bool(inside) and all(map(self._has_hidden_part, inside))
+        # Flux calls a release `ai-ollama`, and Helmfile `ollama-ai`. Grouping finds those by the namespace's name.
+        releases = (release for name in inside for release in (f"{namespace}-{name}", f"{name}-{namespace}"))
+        if any(release in self.found["references"] for release in releases):
+            return True
+        listed = list(filterfalse(self._has_hidden_part, inside))
+        if inside and not listed:
+            return True
+        # The URL of a namesake has its namespace. It has to stay if a redirect would tell what the alias stands for.
+        homes = Counter(name for home, name in set(self.places) if not self._has_hidden_part(home))
+        return any(homes[name] > 1 for name in listed) and self.is_in_other_names(namespace)
+
+    def is_in_other_names(self, namespace: str) -> bool:
+        """Return whether a namespace's alias also stands in longer names or in hosts, as in that of `ai-chat`."""
+        groups = ("applications", "names", "workloads", "objects", "hosts", "images")
+        texts = (text for group in groups for text in self.found[group] if namespace in text and text != namespace)
+        return any(namespace in list_key_runs(text) and not self._has_hidden_part(text) for text in texts)
 
     def _has_hidden_part(self, name: str) -> bool:
         return any(run in self.hidden or self.entries.is_hidden(run) for run in list_key_runs(name))
