@@ -185,6 +185,25 @@ def test_the_scan_finds_a_hidden_name_that_only_our_other_files_have(name, tmp_p
     assert "a name that public.yml keeps private" in site.run("build").output
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("file", "harmless", "telling"),
+    [
+        ("notes.html", '<style>a { outline: 0 }</style><p class="outline">Notes</p>', "<p>I run Outline.</p>"),
+        ("map.svg", '<svg><text id="outline">Notes</text></svg>', "<svg><text>Outline</text></svg>"),
+        ("links.json", '{"outline": true}', '{"wiki": "Outline"}'),
+    ],
+    ids=["html", "svg", "json"],
+)
+def test_a_word_of_our_templates_is_not_excused_in_the_owners_files(file, harmless, telling, tmp_path):
+    site = make_site(tmp_path, [run("attic/outline", "outline"), run("lab/mealie", "mealie")])
+    decide(site, ["outline"])
+    site.write(f"docs/{file}", harmless)
+    site.succeed("build")
+    site.write(f"docs/{file}", telling)
+    assert "a name that public.yml keeps private" in site.run("build").output
+
+
 @pytest.mark.parametrize("has_look", [True, False])
 def test_the_scan_knows_each_script_that_all_sites_have(has_look):
     assert [path for path, _ in read_assets(look=has_look) if not THEME_CODE.fullmatch(path)] == []

@@ -31,6 +31,9 @@ from kubefolio.privacy.tracing import OwnFiles
 
 SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
+_MARKUP = re.compile(r"<(script|style)\b.*?</\1>|<[^<>]*>", re.DOTALL | re.IGNORECASE)
+_SYNTAX = {".html": _MARKUP, ".htm": _MARKUP, ".svg": _MARKUP, ".json": re.compile(r'"[\w-]+"\s*:')}
+"""What readers don't see of other files. An icon's class or a key can be any word, such as `outline`."""
 _SETTINGS = (".yml", ".yaml", ".toml")
 _APPLICATION_LINK = re.compile(r"""(?:\]\(|\]: *|href=["']?)<?(?:app:[\w./-]+|(?:\.\./)*apps/[\w.-]+\.md)""")
 INSTRUCTIONS = re.compile(
@@ -97,6 +100,8 @@ def read_prose(config_file: Path) -> Iterator[str]:
     for path, text in _read_published(docs, config_file.parent, unpublished):
         if path.suffix in _PROSE:
             yield from _keep_own_words(f"docs/{_name(path, docs)}", text, private)
+        elif syntax := _SYNTAX.get(path.suffix):
+            yield syntax.sub(" ", text)
     config = _read_public_config(config_file, private)
     titles = {option: config.get(option) for option in ("site_name", "site_description", "copyright", "nav")}
     menu = yaml.safe_dump(json.loads(json.dumps(titles, default=str)), allow_unicode=True, width=_MAX_BYTES)
