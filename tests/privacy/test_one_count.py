@@ -78,6 +78,12 @@ def test_a_name_that_is_published_with_a_hidden_applications_image_does_not_wait
     assert find_in_snapshot(public(facts, **decisions), **decisions) == find_live(facts, **decisions)
 
 
+def test_a_namespace_that_is_shown_with_a_published_image_does_not_wait():
+    decisions = {"names": Choice(publish=("ghcr.io/ada/quince",)), "key": redactor().names.key}
+    assert find_live(FACTS, **decisions).aliases == {ALIAS_OF("ghcr.io/ada/marlow")}
+    assert find_in_snapshot(public(FACTS, **decisions), **decisions) == find_live(FACTS, **decisions)
+
+
 def test_a_new_pattern_and_a_snapshot_without_its_aliases_give_no_number():
     saved = public(FACTS)
     assert find_in_snapshot(saved, names=Choice(publish=("ghcr.io/ada/*",))).doubt

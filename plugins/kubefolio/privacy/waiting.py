@@ -67,11 +67,11 @@ def _list_published_paths(names: Names) -> set[str]:
 
 def _list_published_parts(names: Names, shown: Collection[FactSet]) -> set[str]:
     """Return the aliases of the names that are published as parts of an image, which a snapshot may no longer have."""
-    if not shown or any(facts.withheld is None for facts in shown):
-        return set()
     paths = (entry for entry in names.decisions.names.publish if "/" in entry and "*" not in entry)
-    parts = {names.alias_of(part) for path in paths for part in names.own_parts(path)}
-    return parts.difference(*(facts.withheld or () for facts in shown))
+    parts = {part for path in paths for part in names.own_parts(path)}
+    if not shown or any(facts.withheld is None for facts in shown):
+        return set(map(names.alias_of, parts - names.refused))
+    return set(map(names.alias_of, parts)).difference(*(facts.withheld or () for facts in shown))
 
 
 def _list_unaccounted(names: Names, shown: Collection[FactSet], real_names: Collection[str]) -> frozenset[str]:
