@@ -10,6 +10,8 @@ from kubefolio.cli.deploy.files import check_pushed
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline, show_recipe
 from kubefolio.cli.terminal.output import show
 from kubefolio.config.settings import Settings
+from kubefolio.scaffold.pipelines import render_pipelines
+from kubefolio.scaffold.repository import find_repository
 from tests.engines.sites import SmallSite
 from tests.scaffold.own_site import HOST, follow_advice, read_recipe
 from tests.scaffold.test_beside import git, load, own_files  # noqa: F401  # a fixture
@@ -238,3 +240,40 @@ def test_a_private_page_in_an_earlier_commit_still_needs_a_private_repository():
         git(*command.split(), "docs/keys.md")
         git("commit", "--message=Edit")
     assert "--private" in check_pushed("", "").next
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "python"),
+    [
+        (".python-version", "3.14.2\n", "3.14"),
+        (".python-version", "3.9\n", "3.13"),
+        (".python-version", "system\n", "3.13"),
+        ("pyproject.toml", '[project]\nrequires-python = ">=3.14.1"', "3.14"),
+        ("pyproject.toml", '[project]\nrequires-python = ">=3.9"', "3.13"),
+        ("pyproject.toml", '[project]\nrequires-python = "~=3.12.0"', "3.12"),
+        ("pyproject.toml", "[project]\nrequires-python = 3", "3.13"),
+    ],
+)
+def test_ci_gets_the_owners_python_if_kubefolio_runs_on_it(follow, file, text, python):
+    Path(file).write_text(text)
+    follow()
+    assert load(WORKFLOW)["jobs"]["publish"]["steps"][1]["with"] == {"python-version": python}
+    images = render_pipelines("image", find_repository(), SETTINGS)
+    assert all(f"python:{python}-slim" in images[name] for name in ("kubefolio.Dockerfile", "site.Dockerfile"))
+
+
+@pytest.mark.parametrize(("host", "line"), [("github", "submodules: recursive"), ("gitlab", "STRATEGY: recursive")])
+def test_pages_in_a_submodule_are_checked_out(print_recipe, host, line):
+    git("remote", "set-url", "origin", f"https://{host}.com/me/notes")
+    assert line not in print_recipe()
+    Path(".gitmodules").write_text('[submodule "docs"]\n\tpath = docs\n\turl = ../pages\n')
+    assert line in print_recipe()
+    for way in ("pages", "image"):
+        assert line in "".join(render_pipelines(way, find_repository(), SETTINGS).values())
+
+
+def test_the_schedule_comes_with_a_word_about_steps_that_only_follow_a_push(print_recipe):
+    add_collector()
+    assert "only runs after a push" in print_recipe()
+    follow_advice(Path(), print_recipe())
+    assert "a scheduled run publishes the site too, under a new tag" in check()[-1].text

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 from functools import partial
 from pathlib import Path
@@ -17,6 +18,7 @@ from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.scaffold import layout
 from kubefolio.scaffold.packages import find_requirements, list_install_commands, list_own_package_files
+from kubefolio.scaffold.python_version import USUAL_PYTHON, choose_python
 from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository
 
@@ -57,6 +59,7 @@ def _describe_site(
     way: str, repository: Repository, settings: Settings, snapshot: str, *, collects: bool
 ) -> dict[str, Any]:
     """Return the variables of all templates."""
+    python = choose_python()
     return {
         "way": way,
         "repository": repository,
@@ -64,6 +67,9 @@ def _describe_site(
         "values": _find_image_values(way, collects=collects),
         "collects": collects,
         "collector_branch": name_branch(repository.folder),
+        "python": python,
+        "other_image": "" if python == USUAL_PYTHON else f"docker.io/library/python:{python}-slim",
+        "has_submodules": _needs_submodules(repository),
         "requirements": find_requirements(),
         "install": list_install_commands(),
         "builder_install": list_install_commands(only_site_folder=True),
@@ -79,6 +85,12 @@ def _describe_site(
         "draws_cards": "social" in _name_plugins(),
         "stage": _choose_stage(repository),
     }
+
+
+def _needs_submodules(repository: Repository) -> bool:
+    """Return whether the site's folder has a submodule, such as its pages or its theme."""
+    paths = re.findall(r"(?m)^\s*path *= *(.+)", layout.read_if_there(repository.root / ".gitmodules"))
+    return any(Path(path.strip()).is_relative_to(repository.folder) for path in paths)
 
 
 def find_site_dir() -> str:

@@ -18,11 +18,12 @@ from kubefolio.scaffold.own_build import (
     is_dockerfile,
     list_own_builds,
     list_own_files,
+    list_site_images,
     read_code,
     read_instructions,
     runs_kubefolio,
 )
-from kubefolio.scaffold.pipelines import name_build, needs_key
+from kubefolio.scaffold.pipelines import find_site_dir, name_build, needs_key
 from kubefolio.scaffold.recipe import list_site_pipelines, render_recipe
 from kubefolio.scaffold.repository import Repository, find_repository
 
@@ -80,7 +81,9 @@ def _describe_unchecked(settings: Settings) -> str:
     needs = "all commits and your key" if needs_key(settings) else "all commits"
     text = f"not checked: whether that build runs, and gets {needs}. CI's log shows it"
     if has_collector():
-        text += ".\nYour collector also needs a schedule there, and a new tag for each image"
+        text += ".\nCheck there that a scheduled run publishes the site too"
+        if list_site_images(find_repository(), find_site_dir()):
+            text += ", under a new tag"
     return text
 
 
