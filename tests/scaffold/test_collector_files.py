@@ -6,15 +6,19 @@ import pty
 import subprocess
 from pathlib import Path
 
+import click
 import pytest
 import yaml
 
+from kubefolio.cli import main
 from kubefolio.cli.deploy.collector import check_collector, check_collector_values
 from kubefolio.cli.deploy.files import check_pipeline, find_way, find_way_of_ci
+from kubefolio.cli.deploy.trial import check_pages_build
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.load import load_settings
 from kubefolio.facts.factset import FactSet
 from tests.deploy.rendered import containers_of, workloads_of
+from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.model.manifests import deployment, thing
 from tests.privacy.releases import read_releases
@@ -161,3 +165,17 @@ def test_the_private_site_leaves_the_public_ones_way_as_it_is(start, host):
         assert "has to build with the secret" not in said
         assert "are still here" not in said
         assert find_way_of_ci() == "own"
+
+
+def test_doctor_says_why_a_site_that_excludes_our_pages_does_not_build(start):
+    start()
+    init("--deploy", "own", "--collector")
+    config = load("mkdocs.yml") | {"exclude_docs": "index.md"}
+    del config["nav"]
+    config["plugins"] = [plugin for plugin in config["plugins"] if "minify" not in plugin]
+    Path("mkdocs.yml").write_text(yaml.safe_dump(config))
+    said = SmallSite(Path()).run("build", "--no-strict").output
+    assert "exclude_docs" in said
+    assert "private value" not in said
+    with click.Context(main):
+        assert "should be in the site" in check_pages_build(load_settings(CONFIG)).text

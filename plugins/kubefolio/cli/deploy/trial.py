@@ -14,7 +14,7 @@ import yaml
 
 from kubefolio.cli.deploy.edition import find_edition, read_default_edition
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.cli.terminal.output import MARKS, Finding, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import EDITION, export_overrides, override
 from kubefolio.config.settings import Settings
@@ -90,8 +90,15 @@ def _build(command: str, folder: str, edition: str) -> Finding:
     if build.returncode:
         if edition != load_settings(CONFIG).edition:
             command = f"{EDITION}={edition} {command}"
-        return Finding("error", f"the {edition} site doesn't build", "Build", next=f"{command}  # says why")
+        text = "\n".join((f"the {edition} site doesn't build", *_list_errors(build.stderr)[:1]))
+        return Finding("error", text, "Build", next=f"{command}  # says more")
     return Finding("ok", f"the {edition} site builds on this computer", "Build")
+
+
+def _list_errors(output: bytes) -> list[str]:
+    """Return the first line of each error that a build printed."""
+    mark, _ = MARKS["error"]
+    return re.findall(rf"(?m)^  {re.escape(mark)} (.+)", output.decode(errors="replace"))
 
 
 def _check_policy(site: Path, values: dict[str, Any], settings: Settings) -> Finding:

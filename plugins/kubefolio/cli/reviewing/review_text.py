@@ -23,6 +23,7 @@ from kubefolio.pipeline.own_pages.own_texts import open_own_files
 from kubefolio.pipeline.trial import Trial
 from kubefolio.privacy.decisions import FILE, write_decisions
 from kubefolio.privacy.findings import Leak, Mention, is_acceptable, write_entry
+from kubefolio.privacy.gate import WHY_MISSING
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.tracing import OwnFiles, is_accepted
 
@@ -185,6 +186,8 @@ def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[Finding]:
         elif finding.can_be_accepted:
             step = "kubefolio review --accept-text  # to publish all findings but credentials"
         text = f"{finding.what}{finding.elsewhere}. It stops the build."
-        if not finding.can_be_accepted:
+        if finding.kind == "missing-page":
+            text += f" {WHY_MISSING}."
+        elif not finding.can_be_accepted:
             text += " Remove it first: a review can't accept it."
         yield Finding("warning", text, "Text", finding.place.file, finding.place.line, next=step)
