@@ -298,12 +298,13 @@ def test_init_fails_if_it_has_nothing_to_do_but_keep_another_address():
     assert "site_url stays https://a.example.org/." in said
 
 
-def test_a_pipeline_that_would_build_from_a_snapshot_gets_the_warning_about_public_repositories():
-    write(SITES["block"] | {"Dockerfile": "FROM python\nRUN mkdocs build\n"})
+@pytest.mark.parametrize("command", ["mkdocs build", "kubefolio build --from snapshot.json"])
+def test_a_pipeline_that_builds_from_a_snapshot_gets_the_warning_about_public_repositories(command):
+    write(SITES["block"] | {"Dockerfile": f"FROM python\nRUN {command}\n"})
     subprocess.run(["git", "init", "--quiet"], check=True)
     said = run("init", "--deploy", "argocd", "--address", "lab.example.org")
-    assert "kubefolio build --from snapshot.json" in said
-    assert "In a public repository, the snapshot that your own build needs would reveal" in said
+    is_warned = "In a public repository, the snapshot that your own build needs would reveal" in said
+    assert is_warned == ("snapshot.json" in command)
 
 
 @pytest.mark.slow

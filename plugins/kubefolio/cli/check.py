@@ -137,7 +137,8 @@ def _check_inputs(site: OwnSite, *, strict: bool, shows_weak_points: bool) -> It
     yield from _describe_sources(site)
     yield from _find_broken_pages()
     yield from check_own_claims(site, is_private=shows_weak_points)
-    if names and not site.edition.facts.example:  # the demo's names are invented
+    is_for_commit = isinstance(site, CommittedSite) and not strict  # the same reminder would follow each commit
+    if names and not (site.edition.facts.example or is_for_commit):  # the demo's names are invented
         yield from check_names(names, strict=strict, shown=shown)
     yield from find_unapproved_names(site.edition)
 

@@ -58,7 +58,7 @@ from kubefolio.scaffold.layout import (
     has_collector,
     has_second_release,
 )
-from kubefolio.scaffold.own_build import list_own_builds
+from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
 from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
 from kubefolio.scaffold.pipelines import list_snapshots, needs_key
 from kubefolio.scaffold.private_release import add_private_release
@@ -339,7 +339,7 @@ def _check_data(way: str, settings: Settings) -> Iterator[Finding]:
         plain_files = [file for _, file, _ in list_snapshots(settings) if not is_encrypted(file)]
         yield from warn_of_disclosure(settings, plain_files[0]) if plain_files else ()
         yield from check_encryption(way, settings)
-    elif list_own_builds(find_repository()) and not needs_key(settings):
+    elif any(map(runs_kubefolio, list_own_builds(find_repository()))) and not needs_key(settings):
         yield from warn_of_disclosure(settings, "the snapshot that your own build needs")
 
 

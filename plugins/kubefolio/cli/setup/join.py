@@ -48,10 +48,12 @@ def join_site(
     asks: bool = False,
     tunnels: Sequence[str] = (),
     exposure: StatedExposure | None = None,
+    gets_recipe: bool = False,
 ) -> list[Finding]:
     """Add kubefolio to a site, and return what changed.
 
     `about` are its sources as on the command line, and `enter` is the command that leads to its folder.
+    `gets_recipe` says that the steps for the owner's pipeline come next.
     """
     engine, about_engine = _choose_engine(folder, asks=asks)
     files = list_config_files(folder)
@@ -78,7 +80,8 @@ def join_site(
     findings += map(describe_edit, edits)
     if len(files) == 1 and engine != "zensical":
         findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
-    return [*findings, *(Finding("warning", text) for text in _list_warnings(folder, config, options))]
+    findings += (Finding("warning", text) for text in _list_warnings(folder, config, options))
+    return [*findings, *_describe_guard(folder, engine, gets_recipe=gets_recipe)]
 
 
 def offer_stack(settings: Settings) -> list[Finding]:
@@ -112,11 +115,16 @@ def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str
     pages = (folder / str(config.get("docs_dir") or "docs")).rglob("*.md")
     if options.get("engine") == "zensical" and any(may_have_diagram(read_leniently(page)) for page in pages):
         yield _OTHER_MERMAID
+
+
+def _describe_guard(folder: Path, engine: str, *, gets_recipe: bool) -> Iterator[Finding]:
     stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
-    if options.get("engine") == "zensical":
-        yield f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`."
+    if engine == "zensical" and gets_recipe:  # other advice would have them install kubefolio in their image
+        yield Finding("skipped", f"{stops}\nUse `kubefolio build`, as in the steps below.")
+    elif engine == "zensical":
+        yield Finding("warning", f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`.")
     elif (folder / ZENSICAL_FILE).exists():
-        yield f"{stops}\nUse: kubefolio build --engine zensical"
+        yield Finding("warning", f"{stops}\nUse: kubefolio build --engine zensical")
 
 
 def examine_guard(folder: Path, engine: str) -> list[Finding]:
