@@ -13,6 +13,7 @@ from kubefolio.cli import main
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
+from kubefolio.core.errors import SnapshotError
 from kubefolio.core.files import find_asset
 from kubefolio.facts.past.history import unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
@@ -46,12 +47,16 @@ def collect(day, code=0):
     with override(history=str(volume / "history.jsonl")):
         said = run("snapshot", str(volume / "snapshot.age"), day=day, code=code)
     if not code:
-        git("init", "../branch")
-        Path("../branch/snapshot.age").write_bytes((volume / "snapshot.age").read_bytes())
-        git("-C", "../branch", "add", ".")
-        git("-C", "../branch", "commit", "--message=facts")
-        git("fetch", "../branch", f"+HEAD:{BRANCH}")
+        push(volume / "snapshot.age")
     return said
+
+
+def push(file):
+    git("init", "../branch")
+    Path("../branch/snapshot.age").write_bytes(file.read_bytes())
+    git("-C", "../branch", "add", ".")
+    git("-C", "../branch", "commit", "--message=facts")
+    git("fetch", "../branch", f"+HEAD:{BRANCH}")
 
 
 def read_days():
@@ -94,6 +99,18 @@ def test_a_collector_with_another_key_pushes_nothing(monkeypatch):
     monkeypatch.setenv(VARIABLE, OTHER_KEY)
     assert "another alias key" in collect(1, code=3)
     assert not Path("../volume/snapshot.age").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("is_committed", [True, False])
+def test_a_file_on_the_branch_only_counts_if_it_was_made_with_the_key(is_committed):
+    if is_committed:
+        run("snapshot", "snapshot.age", day=0)
+    run("snapshot", "../plain.json", day=1)
+    push(Path("../plain.json"))
+    with pytest.raises(SnapshotError, match="origin/snapshots/site"):
+        read_days()
 
 
 @pytest.mark.slow

@@ -48,11 +48,13 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     branch, data = _read_branch(path)
     if not data:
         return open_snapshot(path, aliases)
+    # Under this name, a plain snapshot is refused. Anyone who may push to the branch could write one without the key.
+    name = f"{branch}:{ENCRYPTED_FILE}"
     if not path.exists():
-        return parse_snapshot(data, branch, aliases)
+        return parse_snapshot(data, name, aliases)
     committed = open_snapshot(path, aliases)
     try:
-        collected = parse_snapshot(data, branch, aliases)
+        collected = parse_snapshot(data, name, aliases)
     except SnapshotError as error:
         raise SnapshotError(_explain_unreadable(branch, error)) from error
     newer = max(collected, committed, key=lambda snapshot: str(snapshot.facts.observed_at or ""))
