@@ -82,6 +82,33 @@ def test_a_site_in_a_subfolder_may_use_the_lock_at_the_root():
     assert list_install_commands(only_site_folder=True) == [OURS]
 
 
+def test_the_builder_gets_the_plugins_that_only_a_file_above_the_site_names():
+    Path(".git").rename("../.git")
+    Path("requirements.txt").rename("../requirements.txt")
+    assert list_install_commands(only_site_folder=True) == [OURS]
+    assert "mkdocs-minify-plugin" in list_vendored()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("way", "file"),
+    [("own", "Dockerfile"), ("pages", ".github/workflows/site.yml"), ("argocd", "kubefolio.Dockerfile")],
+)
+def test_a_build_that_only_installs_our_file_keeps_its_copy_of_the_owners(way, file):
+    """As 1.8.0 wrote or advised it, with a change of the owner's."""
+    Path("requirements.txt").write_text("mkdocs-material==9.7.0\nfor-my-hook==2\n")
+    init(way)
+    present = Path(file).read_text()
+    Path(file).write_text(f"{present.splitlines()[0]}\nRUN {OURS}\n")
+    assert f"{file}: only installs vendor/requirements.txt" in init(way)
+    assert {"mkdocs-material==9.7.0", "for-my-hook==2"} <= set(Path("vendor/requirements.txt").read_text().split())
+
+    Path(file).write_text(present)
+    assert ("no longer has a copy" in init(way)) is (way != "argocd")
+    assert "for-my-hook" not in Path("vendor/requirements.txt").read_text()
+    assert "no longer has a copy" not in init(way)
+
+
 def test_locked_versions_that_kubefolio_cannot_run_with_are_named():
     use_project("uv.lock", "")
     append(Path("uv.lock"), '[[package]]\nname = "pathspec"\nversion = "0.12.1"\n')

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from contextvars import ContextVar
+from functools import partial
 from pathlib import Path
 
 from kubefolio.core.errors import SettingsError
@@ -127,6 +128,15 @@ def find_pipeline(repository: Repository, name: str) -> str:
     if repository.slug:
         return _choose(workflows / f"kubefolio-{repository.slug}-{name}.yml")
     return _choose(workflows / f"{name}.yml", workflows / f"kubefolio-{name}.yml")
+
+
+def list_installing_files(repository: Repository) -> list[Path]:
+    """Return those of kubefolio's Dockerfiles and pipelines in this site that install Python packages."""
+    paths = []
+    for find in (find_builder_dockerfile, find_site_dockerfile, partial(find_pipeline, repository, "site")):
+        with suppress(SettingsError):  # the owner's files have all of its names
+            paths.append(find())
+    return [Path(path) for path in paths if is_ours(path)]
 
 
 def list_own_pipelines(repository: Repository) -> list[Path]:

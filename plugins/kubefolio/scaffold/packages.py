@@ -13,12 +13,16 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_options
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset
 from kubefolio.core.text import read_text
+from kubefolio.scaffold.layout import list_installing_files
+from kubefolio.scaffold.own_build import list_own_files, read_code
 from kubefolio.scaffold.own_packages import OwnPackages, find_own_packages
-from kubefolio.scaffold.record import read_record
+from kubefolio.scaffold.record import digest_of, read_record
+from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.requirements import Line, contradict, find_own_lines, merge_requirements, split_lines
 
 REQUIREMENTS = "requirements.txt"
 _BESIDE_OWN = "vendor/requirements.txt"
+_ABOUT_COPY = "# Written by `kubefolio init --deploy`. Change your own requirements, then run it again.\n"
 _CONFIG = Path("mkdocs.yml")
 _LOCAL = re.compile(r"((-e|--editable)[= ]?)?([./]|file:|[\w-]+/)|\S+ ?@ ?file:")
 _PASSWORD = re.compile(r"https?://[^/\s$]+@")
@@ -62,19 +66,53 @@ def render_requirements(wheel_path: str, wheel: bytes) -> str:
     if find_requirements() == REQUIREMENTS:
         added = read_own_requirements()
         return merge_requirements([*read_lock(), *ours], [*added, *_list_lacking(added)])
-    refuse_unfit_requirements(for_image=False)
-    packages = _find_own_packages()
+    needs_copy = bool(list_builds_needing_copy())
+    refuse_unfit_requirements(for_image=needs_copy)
+    packages = _find_own_packages(only_site_folder=not needs_copy)  # the builder can't read a file above the site
     own = packages.list_lines() if packages else []
+    if needs_copy:
+        return _render_with_copy(ours, own)
     lacking = [Line(line.package) for line in _list_lacking(own)]  # a version would undo a pin that they add later
     has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
-    # Such a file names all that it installs, so we can lock the rest. The builder can't read one above the site.
-    if has_all_hashes and _find_own_packages(only_site_folder=True):
+    if has_all_hashes:  # such a file names all that it installs, so we can lock the rest
         named = {line.package for line in own}
         ours = [*(line for line in read_lock() if line.package not in named), *ours]
     else:
         ours = [Line(f"./{wheel_path}"), *lacking]
     header = "# Written by `kubefolio init --deploy`. Install it after your own requirements, whose versions stay.\n"
     return header + "".join(f"{line.text}\n" for line in ours)
+
+
+def _render_with_copy(ours: list[Line], own: list[Line]) -> str:
+    copied = list(dict.fromkeys(line for line in own if line.package != "kubefolio"))
+    copied += _list_lacking(copied)
+    if not any(line.lacks_hash for line in copied):  # otherwise pip finds versions that suit the owner's packages too
+        ours = [*read_lock(), *ours]
+    return _ABOUT_COPY + merge_requirements(ours, copied)
+
+
+def list_builds_needing_copy() -> list[Path]:
+    """Return the files that only install `vendor/requirements.txt`, and that `init` can't update.
+
+    Until 1.8.0, that file had a copy of the owner's requirements. It keeps one for them.
+    """
+    own = _find_own_packages()
+    if not own or own.is_above_site or not own.list_lines():
+        return []
+    repository = find_repository()
+    written = read_record().digests
+    edited = [file for file in list_installing_files(repository) if digest_of(file.read_bytes()) not in written]
+    builds = []
+    for file in (*list_own_files(repository), *edited):
+        code = read_code(file)
+        if _BESIDE_OWN in code and own.file.name not in code.replace(_BESIDE_OWN, ""):
+            builds.append(file)
+    return builds
+
+
+def has_copy() -> bool:
+    """Return whether `vendor/requirements.txt` has a copy of the owner's requirements."""
+    return _ABOUT_COPY.strip() in _read(Path(_BESIDE_OWN))
 
 
 def read_lock() -> list[Line]:

@@ -59,7 +59,13 @@ from kubefolio.scaffold.layout import (
     has_second_release,
 )
 from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
-from kubefolio.scaffold.packages import REQUIREMENTS, find_requirements, read_own_requirements
+from kubefolio.scaffold.packages import (
+    REQUIREMENTS,
+    find_requirements,
+    has_copy,
+    list_install_commands,
+    read_own_requirements,
+)
 from kubefolio.scaffold.pipelines import list_snapshots, needs_key
 from kubefolio.scaffold.private_release import add_private_release
 from kubefolio.scaffold.record import read_record
@@ -149,6 +155,7 @@ def add_deploy(
         target = replace(target, image=choose_registry(image, asks=asks))
     if encrypts:
         save_encrypted()
+    had_copy = has_copy()
     with override(sources=[]):
         # --private comes with --deploy argocd, even if the owner's own pipeline builds the public site.
         has_own_pipeline = way == "own" or ((is_private or has_only_private_release) and read_record().has_own_pipeline)
@@ -167,6 +174,8 @@ def add_deploy(
 
     problems = [Finding("warning", doubt, file=values_file) for doubt in doubts]
     problems += _find_problems(way, settings, cluster, changes)
+    if had_copy and not has_copy() and not uses_chart:
+        problems.append(_describe_dropped_copy())
     warnings = [replace(problem, level="warning") for problem in dict.fromkeys(problems)]
     about_collector = _describe_collector(collector_files)
     if not asks:
@@ -189,6 +198,13 @@ def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes
     yield from check_locked_versions()
     yield from _describe_kept(changes)
     yield from _describe_own_build(way, settings)
+
+
+def _describe_dropped_copy() -> Finding:
+    """Return the one notice for builds that we can't find, such as a script or a command in Cloudflare's settings."""
+    commands = " && ".join(list_install_commands())
+    step = f"If a script or your host's build command installs it, change that to: {commands}"
+    return Finding("warning", f"no longer has a copy of your requirements.\n{step}", file=find_requirements())
 
 
 def _has_collector_files() -> bool:
