@@ -145,6 +145,26 @@ def test_it_follows_a_moved_repository_and_doctor_notices_another_branch(start):
     assert finding.text.endswith("Set collector.cluster to site")
 
 
+@pytest.mark.parametrize("encryption", ["--encrypt", "--no-encrypt"])
+def test_a_collector_that_the_owner_wrote_for_an_earlier_release_still_feeds_the_image(start, encryption):
+    start()
+    init("--deploy", "image", encryption)
+    VALUES.parent.mkdir()
+    VALUES.write_text("mode: collector\ncollector:\n  cluster: home\n  public: {names: {public: [site]}}\n")
+    before = read_tree()
+    assert "collector" not in init("--deploy", "image")
+    assert read_tree() == before
+    assert "a collector of your own" in init("--deploy", "image", "--collector", code=2)
+
+
+def test_beside_an_earlier_collectors_branch_none_is_offered_and_a_new_one_can_take_its_history(start):
+    start()
+    git("commit", "--allow-empty", "--message=facts")
+    git("update-ref", "refs/remotes/origin/snapshots/home", "HEAD")
+    assert "The data gets old" not in init("--deploy", "image")
+    assert "git push origin origin/snapshots/home:refs/heads/snapshots/site" in init("--deploy=image", "--collector")
+
+
 def test_without_argo_cd_doctor_installs_it_with_helm(start, tmp_path):
     start()
     init("--deploy", "pages", "--collector")

@@ -11,11 +11,12 @@ import yaml
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.core.files import write_together
+from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.scaffold.layout import collector_release, find_values
 from kubefolio.scaffold.placement import Placement
 from kubefolio.scaffold.record import RECORD, encode_record, read_record
 from kubefolio.scaffold.release import choose_image, name_release, name_second_release
-from kubefolio.scaffold.repository import find_repository
+from kubefolio.scaffold.repository import find_repository, run
 from kubefolio.scaffold.routing import Routing
 from kubefolio.scaffold.values import Target, read_section, render_settings
 
@@ -40,6 +41,13 @@ def add_collector(target: Target) -> list[str]:
     record = msgspec.structs.replace(record, repository=record.repository or repository.url)
     write_together({RECORD: encode_record(record)} | {Path(path): texts[path].encode() for path in added})
     return added
+
+
+def list_other_branches() -> list[str]:
+    """Return the branches of collectors that the owner set up by hand, as this clone knows them."""
+    branches = run("git", "for-each-ref", "--format=%(refname:lstrip=3)", "refs/remotes/origin/snapshots/").split()
+    own = name_branch(".")
+    return [branch for branch in branches if branch != own and not branch.startswith(f"{own}-")]
 
 
 def list_outside_sources(sources: SourcesSettings) -> SourcesSettings:

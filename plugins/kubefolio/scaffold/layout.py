@@ -23,6 +23,7 @@ _OUR_FILE = re.compile(
     r'|^ENTRYPOINT \["kubefolio"\](?!.*^FROM)',
     re.MULTILINE | re.DOTALL,
 )
+_CLONES_SITE = re.compile(r"""[\s{,]site: +["']?[^\s"'#]""")
 _COLLECTOR = "collector"
 _subfolder = ContextVar("subfolder", default="")
 
@@ -83,9 +84,9 @@ def has_second_release() -> bool:
 
 
 def has_collector() -> bool:
-    """Return whether the site has a collector, which keeps its snapshot fresh."""
+    """Return whether the site has a collector that clones it. One that the owner wrote may have the same path."""
     with collector_release():
-        return _are_our_settings(find_values())
+        return _are_our_settings(find_values()) and bool(_CLONES_SITE.search(read_if_there(find_values())))
 
 
 def _are_our_settings(*files: str | Path) -> bool:

@@ -47,7 +47,7 @@ from kubefolio.model.reach.tunnels import list_tunnels
 from kubefolio.pipeline.reading.collected import name_branch
 from kubefolio.privacy.decisions import Decisions, read_decisions, write_decisions
 from kubefolio.privacy.names import name_repository
-from kubefolio.scaffold.collector import add_collector
+from kubefolio.scaffold.collector import add_collector, list_other_branches
 from kubefolio.scaffold.deploy import WITH_CHART, Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
 from kubefolio.scaffold.layout import (
@@ -219,7 +219,12 @@ def _describe_collector(added: list[str]) -> list[Finding]:
     text = f"Added {Path(added[0]).parent.as_posix()}/, for a CronJob that pushes to {name_branch(repository.folder)}"
     if repository.is_gitlab:
         text += ".\nFor CI to publish its data, add a schedule in Build > Pipeline schedules"
-    return [Finding("ok", text, next="kubefolio doctor --deploy")]
+    findings = [Finding("ok", text, next="kubefolio doctor --deploy")]
+    for branch in list_other_branches():
+        text = f"The new collector replaces that of {branch}. To keep its history, run this before you install it:"
+        command = f"git fetch && git push origin origin/{branch}:refs/heads/{name_branch(repository.folder)}"
+        findings.append(Finding("warning", f"{text}\n{command}"))
+    return findings
 
 
 def _plan_first_release(way: str, target: Target, cluster: TargetCluster, *, asks: bool) -> tuple[Target, list[str]]:
@@ -252,8 +257,9 @@ def _save_own_names(settings: Settings) -> None:
         return
     decisions = decisions or Decisions()
     names = _list_own_names()
-    with collector_release():
-        names += _list_own_names()
+    if has_collector():
+        with collector_release():
+            names += _list_own_names()
     own = tuple(sorted(set(filter(None, names))))
     if own != tuple(sorted(decisions.deployment)):
         write_decisions(msgspec.structs.replace(decisions, deployment=own), Path())

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import click
 
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
-from kubefolio.scaffold.layout import has_collector
+from kubefolio.scaffold.collector import list_other_branches
+from kubefolio.scaffold.layout import collector_release, find_values, has_collector
 from kubefolio.scaffold.repository import find_repository
 
 _ABOUT = """
@@ -27,7 +30,7 @@ def choose_collector(way: str, settings: Settings, snapshot: str, *, asks: bool,
     obstacle = _find_obstacle(way, settings, snapshot)
     if is_wanted and obstacle:
         raise SettingsError(obstacle)
-    if is_wanted or obstacle or not (asks and settings.sources.kubernetes):
+    if is_wanted or obstacle or not (asks and _may_need_one(settings)):
         return is_wanted
     click.echo(_ABOUT, err=True)
     return click.confirm("  Keep the data fresh with a collector?", default=False, err=True)
@@ -35,10 +38,14 @@ def choose_collector(way: str, settings: Settings, snapshot: str, *, asks: bool,
 
 def mention_collector(way: str, settings: Settings, snapshot: str) -> list[Finding]:
     """Return how to get a collector later, if the site could have one."""
-    if has_collector() or not settings.sources.kubernetes or _find_obstacle(way, settings, snapshot):
+    if has_collector() or not _may_need_one(settings) or _find_obstacle(way, settings, snapshot):
         return []
     command = f"kubefolio init --deploy {way} --collector"
     return [Finding("skipped", f"The data gets old until you save it again. To have a CronJob do that: {command}")]
+
+
+def _may_need_one(settings: Settings) -> bool:
+    return bool(settings.sources.kubernetes) and not list_other_branches()
 
 
 def _find_obstacle(way: str, settings: Settings, snapshot: str) -> str:
@@ -47,6 +54,9 @@ def _find_obstacle(way: str, settings: Settings, snapshot: str) -> str:
         return "A site that's built in the cluster needs no collector. Leave out --collector"
     if settings.clusters:
         return 'The site has several clusters, and each needs its own collector: see "Connect several clusters"'
+    with collector_release():
+        if Path(find_values()).exists():
+            return f"{find_values()} is for a collector of your own. To replace that one, first delete the file"
     if snapshot != ENCRYPTED_FILE:
         return "A collector only pushes an encrypted snapshot. Add --encrypt"
     if not find_repository().url.startswith(("https://", "http://")):
