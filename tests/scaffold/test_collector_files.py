@@ -165,6 +165,18 @@ def test_beside_an_earlier_collectors_branch_none_is_offered_and_a_new_one_can_t
     assert "git push origin origin/snapshots/home:refs/heads/snapshots/site" in init("--deploy=image", "--collector")
 
 
+@pytest.mark.parametrize(("table", "is_writable"), [("private/aliases.json", False), ("~/aliases.json", True)])
+def test_a_table_of_aliases_in_the_read_only_clone_is_named(start, table, is_writable):
+    start()
+    init("--deploy", "pages", "--collector")
+    config = load(CONFIG)
+    options = next(plugin["kubefolio"] for plugin in config["plugins"] if "kubefolio" in plugin)
+    options["aliases"] = {"table": table}
+    CONFIG.write_text(yaml.safe_dump(config))
+    findings = check_collector_values(load_settings(CONFIG), FactSet())
+    assert any("aliases.table" in finding.text for finding in findings) is not is_writable
+
+
 def test_without_argo_cd_doctor_installs_it_with_helm(start, tmp_path):
     start()
     init("--deploy", "pages", "--collector")

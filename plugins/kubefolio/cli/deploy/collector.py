@@ -13,7 +13,9 @@ from datetime import UTC, datetime
 from kubefolio.cli.deploy.argocd import SiteApplication, check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.edition import read_effective_values
 from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.config.settings import Settings
 from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
@@ -50,6 +52,10 @@ def check_collector_values(settings: Settings, facts: FactSet) -> list[Finding]:
             if to_https(str(written.get(key))) != to_https(value):
                 text = f"builds wouldn't get the collector's data. Set collector.{key} to {value}"
                 findings.append(Finding("error", text, file=find_values()))
+    aliases = read_options(CONFIG).get("aliases")  # as written, since the settings have replaced `~`
+    if settings.aliases.table and not str((aliases or {}).get("table")).startswith("~"):
+        text = "the collector can only write in its home folder. Remove aliases.table, or begin it with ~/"
+        findings.append(Finding("error", text, file=CONFIG.name))
     return findings
 
 
