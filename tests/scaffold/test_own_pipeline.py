@@ -150,6 +150,17 @@ def test_gh_deploy_gives_way_to_a_push_of_the_finished_site(print_recipe):
     assert yaml.safe_load(push) == [{"run": "ghp-import --no-jekyll --push --force --branch pages site"}]
 
 
+def test_a_collector_is_told_what_would_keep_a_scheduled_run_from_its_data(print_recipe):
+    Path("Dockerfile").write_text("RUN --mount=type=secret,id=alias-key kubefolio build --from snapshot.age\n")
+    workflow = Path(WORKFLOW)
+    workflow.write_text(workflow.read_text() + "        if: github.event_name == 'push'\n")
+    Path("deploy/collector").mkdir(parents=True)
+    Path("deploy/collector/values.yaml").write_text("mode: collector\ncollector:\n  site: .\n")
+    printed = print_recipe()
+    assert "accept `schedule` too" in printed
+    assert "it needs the .git folder" in printed
+
+
 def test_a_collector_that_comes_later_needs_a_schedule_and_new_tags(follow, print_recipe):
     follow()
     add_collector()
