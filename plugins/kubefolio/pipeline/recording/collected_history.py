@@ -34,11 +34,7 @@ def add_committed_history(settings: Settings, config: Path, snapshot: Path) -> N
     others = []
     if committed.resolve() != history.resolve():
         others.append(read_lines(committed))
-    if (
-        committed_snapshot.exists()
-        and committed_snapshot.resolve() != snapshot.resolve()
-        and not settings.cluster_names
-    ):
+    if committed_snapshot.exists() and committed_snapshot.resolve() != snapshot.resolve():
         # This also stops a collector that was given another key than the site's.
         others.append(_decode(open_snapshot(committed_snapshot, settings.aliases).history))
     if any(others):
