@@ -115,6 +115,17 @@ def test_a_file_on_the_branch_only_counts_if_it_was_made_with_the_key(is_committ
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("site")
+def test_a_committed_copy_of_its_file_keeps_the_days_of_a_deleted_branch():
+    collect(1)
+    Path("snapshot.age").write_bytes(Path("../branch/snapshot.age").read_bytes())
+    Path("../volume/snapshot.age").unlink()
+    collect(2)
+    Path("snapshot.age").unlink()
+    assert read_days() == (2, [1, 2])
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
 def test_a_new_key_keeps_the_collectors_days(monkeypatch, tmp_path):
     """Takes the guide's steps."""
     run("snapshot", "snapshot.age", day=0)

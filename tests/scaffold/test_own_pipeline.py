@@ -58,7 +58,7 @@ def follow(print_recipe):
 
 def add_collector():
     Path("deploy/collector").mkdir(parents=True)
-    Path("deploy/collector/values.yaml").write_text("mode: collector\n")
+    Path("deploy/collector/values.yaml").write_text("mode: collector\ncollector:\n  site: .\n")
 
 
 def write_steps(steps, on="push"):
@@ -152,10 +152,8 @@ def test_gh_deploy_gives_way_to_a_push_of_the_finished_site(print_recipe):
 
 def test_a_collector_is_told_what_would_keep_a_scheduled_run_from_its_data(print_recipe):
     Path("Dockerfile").write_text("RUN --mount=type=secret,id=alias-key kubefolio build --from snapshot.age\n")
-    workflow = Path(WORKFLOW)
-    workflow.write_text(workflow.read_text() + "        if: github.event_name == 'push'\n")
-    Path("deploy/collector").mkdir(parents=True)
-    Path("deploy/collector/values.yaml").write_text("mode: collector\ncollector:\n  site: .\n")
+    WORKFLOW.write_text(WORKFLOW.read_text() + "        if: github.event_name == 'push'\n")
+    add_collector()
     printed = print_recipe()
     assert "accept `schedule` too" in printed
     assert "it needs the .git folder" in printed
