@@ -161,10 +161,7 @@ def add_deploy(
         has_own_pipeline = way == "own" or ((is_private or has_only_private_release) and read_record().has_own_pipeline)
         files = build_files(way, target, snapshot, collects=collects)
         changes = update_site(files, snapshot=snapshot, has_own_pipeline=has_own_pipeline)
-        wants_second_release = is_private and has_public_release
-        if wants_second_release or (uses_chart and has_second_release()):
-            first = read_application()
-            changes.added.extend(add_private_release(target, first.name, first.written_url))
+        changes.added.extend(_add_second_release(way, target, is_wanted=is_private and has_public_release))
         collector_files = add_collector(replace(target, facts=cluster.facts)) if needs_collector else []
 
     snapshot_findings = remove_plain() if encrypts else []
@@ -182,6 +179,14 @@ def add_deploy(
         about_collector += mention_collector(way, settings, snapshot)
     recipe = list(show_recipe(settings)) if way == "own" else []
     return [_summarize(way, changes, settings), *snapshot_findings, *about_collector, *warnings, *recipe]
+
+
+def _add_second_release(way: str, target: Target, *, is_wanted: bool) -> list[str]:
+    """Write what the private site beside the public one lacks, if there's to be one; return the new files."""
+    if not (is_wanted or (way in WITH_CHART and has_second_release())):
+        return []
+    first = read_application()
+    return add_private_release(target, first.name, first.written_url)
 
 
 def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes: Changes) -> Iterator[Finding]:
