@@ -61,9 +61,9 @@ def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool 
     repository = replace(repository, url=repository.url or _guess_remote(repository.root))
     wheel_path, wheel = vendor.pack_wheel()
     refuse_unfit_requirements(for_image=collects or way in WITH_CHART)
-    requirements = render_requirements(wheel_path, wheel)
 
     texts = render_pipelines(way, repository, load_settings(Path("mkdocs.yml")), snapshot, collects=collects)
+    requirements = render_requirements(wheel_path, wheel, pipelines=texts)
     gitlab_ci = (repository.root / layout.GITLAB_CI).as_posix()
     if (collects or way != "own") and repository.is_gitlab and not Path(gitlab_ci).exists():
         texts.setdefault(gitlab_ci, f"include:\n  - {repository.locate(layout.find_pipeline(repository, way))}\n")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from functools import cache
 from hashlib import sha256
 from importlib import metadata
@@ -16,7 +16,7 @@ from kubefolio.core.text import read_text
 from kubefolio.scaffold.layout import list_installing_files
 from kubefolio.scaffold.own_build import list_own_files, read_code
 from kubefolio.scaffold.own_packages import OwnPackages, find_own_packages
-from kubefolio.scaffold.record import digest_of, read_record
+from kubefolio.scaffold.record import is_as_written, read_record
 from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.requirements import Line, contradict, find_own_lines, merge_requirements, split_lines
 
@@ -60,13 +60,16 @@ def list_own_package_files(*, only_site_folder: bool = False) -> list[str]:
     return [file.as_posix() for file in own.read_files()] if own else []
 
 
-def render_requirements(wheel_path: str, wheel: bytes) -> str:
-    """Return the content of kubefolio's file; raise a SettingsError if it can't run with the owner's versions."""
+def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[str] = ()) -> str:
+    """Return the content of kubefolio's file; raise a SettingsError if it can't run with the owner's versions.
+
+    `pipelines` are the files that are updated along with it, unless the owner has changed them.
+    """
     ours = [Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
     if find_requirements() == REQUIREMENTS:
         added = read_own_requirements()
         return merge_requirements([*read_lock(), *ours], [*added, *_list_lacking(added)])
-    needs_copy = bool(list_builds_needing_copy())
+    needs_copy = any(file.as_posix() not in pipelines or not is_as_written(file) for file in list_builds_needing_copy())
     refuse_unfit_requirements(for_image=needs_copy)
     packages = _find_own_packages(only_site_folder=not needs_copy)  # the builder can't read a file above the site
     own = packages.list_lines() if packages else []
@@ -92,18 +95,16 @@ def _render_with_copy(ours: list[Line], own: list[Line]) -> str:
 
 
 def list_builds_needing_copy() -> list[Path]:
-    """Return the files that only install `vendor/requirements.txt`, and that `init` can't update.
+    """Return the files that only install `vendor/requirements.txt`.
 
-    Until 1.8.0, that file had a copy of the owner's requirements. It keeps one for them.
+    Until 1.8.0, that file had a copy of the owner's requirements. It keeps one as long as such a file is left.
     """
     own = _find_own_packages()
     if not own or own.is_above_site or not own.list_lines():
         return []
     repository = find_repository()
-    written = read_record().digests
-    edited = [file for file in list_installing_files(repository) if digest_of(file.read_bytes()) not in written]
     builds = []
-    for file in (*list_own_files(repository), *edited):
+    for file in (*list_own_files(repository), *list_installing_files(repository)):
         code = read_code(file)
         if _BESIDE_OWN in code and own.file.name not in code.replace(_BESIDE_OWN, ""):
             builds.append(file)

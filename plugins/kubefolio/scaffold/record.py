@@ -41,6 +41,11 @@ def read_record() -> Record:
         raise SettingsError(f"{file} is damaged, so nothing was written. To restore it: git restore {file}") from error
 
 
+def is_as_written(file: Path) -> bool:
+    """Return whether kubefolio wrote a file, and the owner hasn't changed it."""
+    return digest_of(file.read_bytes()) in read_record().digests
+
+
 def name_snapshot() -> str:
     """Return the file for the public snapshot of this folder's site: its pipeline's, else the one that's there."""
     if recorded := read_record().snapshot:
