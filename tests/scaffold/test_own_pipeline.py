@@ -155,7 +155,7 @@ def test_a_collector_is_told_what_would_keep_a_scheduled_run_from_its_data(print
     WORKFLOW.write_text(WORKFLOW.read_text() + "        if: github.event_name == 'push'\n")
     add_collector()
     printed = print_recipe()
-    assert "accept `schedule` too" in printed
+    assert "let it run on the schedule too" in printed
     assert "it needs the .git folder" in printed
 
 
