@@ -114,3 +114,31 @@ def test_a_public_snapshot_records_a_name_taken_back_only_with_the_right_key(has
     names = redactor().names
     again = public(saved, names=Choice(alias=(names.alias_of("quux7"),)), key=names.key if has_key else "other")
     assert len(again.withheld) == count
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Open `{}` now",
+        "**[Docs]({})** - more",
+        "See {}.",
+        "(at {}), or **{}**, _{}_ and ~~{}~~!",
+        "|{}|{}/a|{}|",
+        "[{}/docs]({}/docs)",
+        "`{}:80`/`{}`",
+        "\u201c{}\u201d",
+    ],
+)
+@pytest.mark.parametrize("host", ["wibble.dev", "www.${DOMAIN}", "www.$(DOMAIN)", "[2001:db8::7]", "www.acme.dev"])
+def test_only_the_host_of_a_url_in_a_readme_is_replaced(sentence, host):
+    redact = redactor(FACTS, readmes="publish", domains=Choice(("acme.dev",))).texts.by_mark[Mark.README]
+    url = f"https://{host}"
+    assert (redact(url) == url) == (host == "www.acme.dev")
+    assert redact(sentence.replace("{}", url)) == sentence.replace("{}", redact(url))
+
+
+def test_a_url_in_a_text_is_not_taken_for_a_repository():
+    texts = redactor(FACTS, readmes="publish").texts
+    assert texts.sentences("https://wibble.dev/docs").startswith("https://domain-")
+    assert texts.text("https://wobble.dev/docs").startswith("https://domain-")
+    assert texts.url("https://wubble.dev/infra.git").startswith("https://git-")

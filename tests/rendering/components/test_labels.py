@@ -27,6 +27,7 @@ def build_labels(edition="public"):
         ("<b>node&#45;zzzzzzz, node-ccccccc.</b>node-ddddddd", "<b>Worker 2, Worker 1.</b>Control plane"),
         ("&quot;node-bbbbbbb&quot;", "&quot;Private node&quot;"),
         ("https://git-bbbbbbb.example/infra.git", "a private repository"),
+        ("(https://domain-bbbbbbb.example/docs).", "(an unpublished address)."),
         ("apps/name-bbbbbbb", "apps&#47;…"),
         ("8&#46;&#42;&#45;node-ccccccc", "Worker 1 &#40;8&#46;&#42;&#41;"),
         ("hidden-bbbbbbb", "&#40;private&#41;"),
