@@ -13,6 +13,7 @@ from kubefolio.cli.check import check_names
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.redact import Redactor
+from kubefolio.privacy.review import list_groups, make_decisions
 from kubefolio.privacy.waiting import find_waiting
 from tests.comparisons import CASES
 from tests.engines.sites import SmallSite
@@ -155,3 +156,26 @@ def test_a_review_does_not_call_commit_messages_hidden_names(tmp_path, monkeypat
     assert ", 0 hidden" in said
     assert "Commit messages stay private" in said
     assert list_numbers(said) == list_numbers(site.succeed("build")) != []
+
+
+HASHED = "ghcr.io/ada/quince/linux-c4084307c537335c2ddb6f4b9b527422"
+
+
+@pytest.mark.parametrize("others", ["ask", "alias"])
+@pytest.mark.parametrize(
+    ("image", "entry"), [("ghcr.io/ada/quince", "ghcr.io/ada/*"), (HASHED, HASHED), (HASHED, "ghcr.io/ada/*")]
+)
+def test_a_name_that_a_published_image_shows_is_public_for_every_command(image, entry, others):
+    facts = read_releases([deployment("quince/quince", f"{image}:1")], [deployment("marlow/marlow", "nginx:1")])
+    decisions = {"names": Choice(publish=(entry,), others=others)}
+    saved = public(facts, **decisions)
+    for edition in (saved, public(saved, **decisions)):
+        assert "quince" in [workload.name for workload in edition.deployments.value]
+    assert find_live(facts, **decisions).aliases == ({ALIAS_OF("marlow")} if others == "ask" else set())
+    assert find_in_snapshot(saved, **decisions) == find_live(facts, **decisions)
+
+    names = redactor(facts, **decisions).names
+    groups = list_groups(names, [facts])
+    assert groups[0].answers["quince"] == "publish"
+    assert "quince" not in groups[0].new
+    assert make_decisions(groups, names).names.publish == (entry,)

@@ -45,12 +45,15 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     def group(kind: str, title: str, every: Iterable[str], decided: str, suggestion: str) -> Group:
         answers = dict[str, str]()
         new = set[str]()
+        shown_anyway = set(names.named_by_workloads)
+        if kind == "names":
+            shown_anyway.update(filter(names.verdicts.is_published_with_others, names.own))
         for name in dict.fromkeys(every):
             if kind in ("names", "software") and name in names.aliased_stems:
                 continue
             if names.is_kept_private(name):
                 answers[name] = "hide" if names.is_hidden(name) else "alias"
-            elif names.is_listed(name) or name in names.named_by_workloads:
+            elif names.is_listed(name) or name in shown_anyway:
                 answers[name] = "publish"
             elif decided != "ask":
                 answers[name] = decided
@@ -159,6 +162,10 @@ def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
     # The strictest comes last and wins, or publishing a node would uncover a hidden application of the same name.
     answers.sort(key=lambda entry: _BY_STRICTNESS.index(entry[2]))
     exceptions = {name: answer for kind, name, answer in answers if answer != defaults[kind]}
+    # Without an entry of its own, such a name is private again as soon as the others are.
+    for name in filter(names.verdicts.is_published_with_others, answers_by_kind.get("names", ())):
+        if exceptions.get(name) == "publish":
+            del exceptions[name]
     refused = [name.lower() for _, name, answer in answers if answer in ("alias", "hide")]
     reviewed_names = {name for of_kind in answers_by_kind.values() for name in of_kind}
     reviewed_aliases = set(map(names.alias_of, reviewed_names))

@@ -38,11 +38,10 @@ def find_waiting(names: Names, shown: Collection[FactSet]) -> Waiting:
     undecided = names.list_undecided()
     real_names = {name for name, parts in names.own.items() if not any(map(ALIAS.search, parts))}
     readable = frozenset(map(names.alias_of, real_names.intersection(undecided) - _list_published_paths(names)))
-    readable -= _list_published_parts(names, shown)
     withheld = _list_unaccounted(names, shown, real_names)
 
     is_unrecorded = any(facts.withheld is None for facts in shown) and not real_names.issuperset(names.own)
-    if is_unrecorded or (withheld and _may_be_decided(names, shown, real_names)):
+    if is_unrecorded or (withheld and _may_be_decided(names, shown)):
         return Waiting(readable.union(map(names.alias_of, select_asked(undecided, names, shown))), _ONLY_ALIASES)
     if any({"kubernetes", "gitops"}.intersection(failed_sources(facts)) for facts in shown):
         return Waiting(readable | withheld, _UNREAD)
@@ -65,15 +64,6 @@ def _list_published_paths(names: Names) -> set[str]:
     return {name for name in names.own if ALIAS.match(name) and name.lower().partition("/")[2] in published}
 
 
-def _list_published_parts(names: Names, shown: Collection[FactSet]) -> set[str]:
-    """Return the aliases of the names that are published as parts of an image, which a snapshot may no longer have."""
-    paths = (entry for entry in names.decisions.names.publish if "/" in entry and "*" not in entry)
-    parts = {part for path in paths for part in names.own_parts(path)}
-    if not shown or any(facts.withheld is None for facts in shown):
-        return set(map(names.alias_of, parts - names.refused))
-    return set(map(names.alias_of, parts)).difference(*(facts.withheld or () for facts in shown))
-
-
 def _list_unaccounted(names: Names, shown: Collection[FactSet], real_names: Collection[str]) -> frozenset[str]:
     """Return the aliases of the names that snapshots lack, without those that are known to need no decision."""
     withheld = {alias for facts in shown for alias in facts.withheld or ()}
@@ -82,24 +72,32 @@ def _list_unaccounted(names: Names, shown: Collection[FactSet], real_names: Coll
     by_stem = (name for facts in shown for name, _ in facts.stems)
     # An everyday namespace is readable, but only `withheld` says whether a longer name waits for it.
     readable = set(real_names) - names.settled_namespaces
-    accounted_for = (*readable, *by_stem, *names.decisions.names.publish, *names.decisions.deployment)
+    published = names.decisions.names.publish
+    parts = (part for entry in published if "/" in entry and "*" not in entry for part in names.own_parts(entry))
+    accounted_for = (*readable, *by_stem, *published, *parts, *names.decisions.deployment)
     withheld.difference_update(map(names.alias_of, accounted_for))
     return frozenset(alias for alias in withheld if not names.is_kept_private(alias))
 
 
-def _may_be_decided(names: Names, shown: Collection[FactSet], real_names: Collection[str]) -> bool:
+def _may_be_decided(names: Names, shown: Collection[FactSet]) -> bool:
     """Return whether a decision could be about a snapshot's alias, although nothing here can match the two."""
     choice = names.decisions.names
     published = [entry.lower() for entry in (*choice.publish, *names.decisions.deployment) if not _is_host(entry)]
     # If the snapshot shows what an entry publishes, that entry is older than the snapshot.
+    shown_names = [name for name in names.own if not _has_alias_of_name(name)]
     for pattern in (entry for entry in published if "*" in entry):
-        if not any(fnmatchcase(name.lower(), pattern) for name in real_names):
+        if not any(fnmatchcase(name.lower(), pattern) for name in shown_names):
             return True
     refused = [entry for entry in (*choice.alias, *choice.hide) if not ALIAS.fullmatch(entry)]
     if _has_same_key(names, shown):
         return False
     texts = set(map(str.lower, _list_names(names)))
     return bool(refused) or any("*" not in entry and entry not in texts for entry in published)
+
+
+def _has_alias_of_name(text: str) -> bool:
+    """Return whether a name is replaced in a text. A published image may still have an alias for a hash."""
+    return any(alias.startswith(("name-", "hidden-")) for alias in ALIAS.findall(text))
 
 
 def _is_host(entry: str) -> bool:

@@ -56,6 +56,12 @@ class Verdicts:
             return not self.entries.is_kept_private(name)
         return self.is_approved(name)
 
+    def is_published_with_others(self, name: str) -> bool:
+        """Return whether only other names' approvals show a name, as that of `ghcr.io/ada/quince` shows `quince`."""
+        if name not in self.own or self.is_public(name) or self.entries.is_kept_private(name):
+            return False
+        return self.public.issuperset(self.own[name])
+
     def is_telling(self, key: str) -> bool:
         """Return whether these words give a private name away, wherever they stand."""
         if key not in self.refused and not self.entries.is_kept_private(key):
