@@ -23,7 +23,7 @@ from tests.forking import forked
 from tests.model.manifests import deployment, thing
 from tests.privacy.releases import read_releases
 from tests.real.servers import helm
-from tests.scaffold.own_site import write_own_site
+from tests.scaffold.own_site import follow_advice, write_own_site
 from tests.scaffold.test_beside import git, load, read_tree
 from tests.scaffold.test_private_release import init
 
@@ -211,3 +211,15 @@ def test_doctor_says_why_a_site_that_excludes_our_pages_does_not_build(start):
     assert "private value" not in said
     with click.Context(main):
         assert "should be in the site" in check_pages_build(load_settings(CONFIG)).text
+
+
+def test_doctor_builds_as_strictly_as_the_pipeline_does(start):
+    start()
+    follow_advice(Path(), init("--deploy", "own", "--collector"))
+    Path("mkdocs.yml").write_text(Path("mkdocs.yml").read_text().replace("  - minify: {minify_html: true}\n", ""))
+    Path("docs/rack.md").write_text("# The rack\n\nSee [the switch](switch.md).\n")
+    workflow = Path(".github/workflows/image.yml")
+    with click.Context(main):
+        assert "switch.md" in check_pages_build(load_settings(CONFIG)).text
+        workflow.write_text(workflow.read_text().replace("kubefolio build", "kubefolio build --no-strict"))
+        assert check_pages_build(load_settings(CONFIG)).level == "ok"

@@ -255,6 +255,8 @@ def test_a_private_page_in_an_earlier_commit_still_needs_a_private_repository():
     ("file", "text", "python"),
     [
         (".python-version", "3.14.2\n", "3.14"),
+        (".python-version", "# for uv\n3.12\n", "3.12"),
+        ("pyproject.toml", '[project]\nrequires-python = "==3.14.2"', "3.14"),
         (".python-version", "3.9\n", "3.13"),
         (".python-version", "system\n", "3.13"),
         ("pyproject.toml", '[project]\nrequires-python = ">=3.14.1"', "3.14"),
@@ -274,6 +276,7 @@ def test_ci_gets_the_owners_python_if_kubefolio_runs_on_it(follow, file, text, p
 @pytest.mark.parametrize(("host", "line"), [("github", "submodules: recursive"), ("gitlab", "STRATEGY: recursive")])
 def test_pages_in_a_submodule_are_checked_out(print_recipe, host, line):
     git("remote", "set-url", "origin", f"https://{host}.com/me/notes")
+    Path(".gitmodules").write_text('[submodule "secrets"]\n\tpath = secrets\n\turl = ../secrets\n')
     assert line not in print_recipe()
     Path(".gitmodules").write_text('[submodule "docs"]\n\tpath = docs\n\turl = ../pages\n')
     assert line in print_recipe()
@@ -286,3 +289,9 @@ def test_the_schedule_comes_with_a_word_about_steps_that_only_follow_a_push(prin
     assert "only runs after a push" in print_recipe()
     follow_advice(Path(), print_recipe())
     assert "a scheduled run publishes the site too, under a new tag" in check()[-1].text
+
+
+def test_a_workflow_that_filters_paths_is_told_which_files_publish(print_recipe):
+    assert "stays online" not in print_recipe()
+    write_steps("run: mkdocs build", on="{push: {paths: [docs/**]}}")
+    assert "stays online: public.yml, snapshot.age and vendor/**" in print_recipe()

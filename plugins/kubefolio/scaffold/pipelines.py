@@ -88,9 +88,16 @@ def _describe_site(
 
 
 def _needs_submodules(repository: Repository) -> bool:
-    """Return whether the site's folder has a submodule, such as its pages or its theme."""
-    paths = re.findall(r"(?m)^\s*path *= *(.+)", layout.read_if_there(repository.root / ".gitmodules"))
-    return any(Path(path.strip()).is_relative_to(repository.folder) for path in paths)
+    """Return whether the pages or the theme are in a submodule. Others may be private, and would fail the checkout."""
+    config = read_config(Path("mkdocs.yml"))
+    theme = config.get("theme")
+    folders = [config.get("docs_dir") or "docs", theme.get("custom_dir") if isinstance(theme, dict) else None]
+    used = [Path(repository.locate(str(folder))) for folder in folders if folder]
+    for path in re.findall(r"(?m)^\s*path *= *(.+)", layout.read_if_there(repository.root / ".gitmodules")):
+        submodule = Path(path.strip())
+        if any(submodule.is_relative_to(folder) or folder.is_relative_to(submodule) for folder in used):
+            return True
+    return False
 
 
 def find_site_dir() -> str:

@@ -20,7 +20,7 @@ _PYTHONS = (USUAL_PYTHON, "3.14", "3.12", "3.11")
 def choose_python() -> str:
     """Return the version in `.python-version`, else one that `requires-python` allows. The site's folder is first."""
     for folder in (Path(), find_repository().root):
-        pinned = re.match(r"\s*(3\.\d+)", read_if_there(folder / ".python-version"))
+        pinned = re.search(r"(?m)^\s*(3\.\d+)", read_if_there(folder / ".python-version"))
         if pinned and pinned[1] in _PYTHONS:
             return pinned[1]
         if allowed := _list_allowed(folder / "pyproject.toml"):
@@ -31,5 +31,5 @@ def choose_python() -> str:
 def _list_allowed(file: Path) -> list[str]:
     with suppress(tomllib.TOMLDecodeError, InvalidSpecifier, KeyError, TypeError):
         required = SpecifierSet(tomllib.loads(read_if_there(file))["project"]["requires-python"])
-        return [version for version in _PYTHONS if f"{version}.99" in required]  # CI gets the newest patch
+        return [version for version in _PYTHONS if any(f"{version}.{patch}" in required for patch in range(100))]
     return []

@@ -24,6 +24,7 @@ from kubefolio.scaffold.record import name_snapshot
 from kubefolio.scaffold.repository import Repository
 
 _BUILDS_IMAGE = re.compile(r"docker|buildah|podman|kaniko|nerdctl|buildctl")
+_PATH_FILTER = re.compile(r"\b(paths|changes):")
 
 
 @frozen
@@ -53,6 +54,7 @@ def render_recipe(repository: Repository, settings: Settings, *, with_steps: boo
         pipeline=only_pipeline.as_posix() if only_pipeline else "",
         is_other_ci=only_pipeline and not repository.is_gitlab and only_pipeline.parent.name != "workflows",
         runs_for_forks=any("pull_request" in read_code(file) for file in pipelines),
+        filters_paths=any(_PATH_FILTER.search(read_code(file)) for file in pipelines),
         job=f"build-{repository.slug}-site" if repository.slug else "build-site",
         images=[_describe_image(file, site_dir, repository) for file in unchanged],
         has_image=bool(dockerfiles),

@@ -13,6 +13,7 @@ from typing import Any
 import yaml
 
 from kubefolio.cli.deploy.edition import find_edition, read_default_edition
+from kubefolio.cli.deploy.files import find_way_of_ci
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import MARKS, Finding, working
 from kubefolio.config.load import load_settings
@@ -22,7 +23,7 @@ from kubefolio.pipeline.publish.committed_history import copy_committed_history
 from kubefolio.pipeline.reading.collected import has_snapshot
 from kubefolio.privacy.blocked import find_blocked
 from kubefolio.scaffold.layout import find_pipeline, find_values, has_collector, read_if_there
-from kubefolio.scaffold.own_build import list_own_builds
+from kubefolio.scaffold.own_build import list_own_builds, read_code
 from kubefolio.scaffold.pipelines import list_snapshots, name_build
 from kubefolio.scaffold.repository import find_repository
 from kubefolio.scaffold.values import read_section
@@ -62,7 +63,8 @@ def check_pages_build(settings: Settings) -> Finding:
     """Return whether the command of the pipeline for Pages, or of the owner's, builds the public site here."""
     repository = find_repository()
     ours = Path(find_pipeline(repository, "site"))
-    for pipeline in [ours] if ours.exists() else list_own_builds(repository):
+    pipelines = [ours] if ours.exists() and find_way_of_ci() != "own" else list_own_builds(repository)
+    for pipeline in pipelines:
         named = _NAMED_EDITION.findall(read_if_there(pipeline))
         if "private" in (named or [read_default_edition()]):
             text = f"would publish the private site. Set {EDITION} to public for its build"
@@ -73,6 +75,8 @@ def check_pages_build(settings: Settings) -> Finding:
         command = "kubefolio build"
     else:
         return Finding("skipped", "not checked: the snapshot is on a collector's branch", "Build")
+    if any("--no-strict" in read_code(pipeline) for pipeline in pipelines):
+        command += " --no-strict"
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         return _build(command, folder, "public")
 
