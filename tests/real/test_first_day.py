@@ -137,6 +137,7 @@ def copy_site(folder, configs, files):
 
 
 @pytest.mark.timeout(900)
+@pytest.mark.usefixtures("own_cache")  # `init` would take the sources of another test's `try`
 @pytest.mark.parametrize(
     ("configs", "files", "installs"),
     [

@@ -108,6 +108,7 @@ def deployed(computer: Computer, apiserver: ApiServer, tmp_path_factory: pytest.
     computer.run(folder, "kubefolio", "init", name, *options, KUBECONFIG=kubeconfig)
     site = folder / name
     steps = computer.run(site, "kubefolio", "doctor", "--deploy", KUBECONFIG=kubeconfig).partition("  Next\n")[2]
+    steps = steps.partition("\n\n")[0]  # what went to stderr follows, such as the advice about a new key
     values = yaml.safe_load((site / "deploy/values.yaml").read_text()) | {"host": "me.example.net"}
 
     application, _ = yaml.safe_load_all((site / "deploy/application.yaml").read_text())
