@@ -103,6 +103,11 @@ def test_pages_builds_on_a_schedule_only_with_a_collector(start):
     assert workflow["jobs"]["site"]["if"].startswith("github.event_name == 'schedule' || ")
 
 
+def test_the_summary_names_the_workflow_for_pages_and_not_the_collectors_dockerfile(start):
+    start()
+    assert "Added .github/workflows/site.yml. GitHub" in init("--deploy", "pages", "--collector")
+
+
 @pytest.mark.parametrize(("reply", "is_chosen"), [("y", True), ("", False)])
 def test_one_question_decides_and_says_what_the_token_could_do(start, reply, is_chosen):
     start()

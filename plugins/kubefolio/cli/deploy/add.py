@@ -327,7 +327,8 @@ def _summarize(way: str, changes: Changes, settings: Settings) -> Finding:
         text = "\n".join((f"Added {values}, which you edit, and what Argo CD and CI need:", *others, "vendor/"))
     elif way == "pages" and find_pipeline(repository, "site") in changes.added:
         host = "GitLab" if repository.is_gitlab else "GitHub"
-        text = f"Added {changes.added[0]}. {host} can't reach a cluster,\nso it builds from a snapshot"
+        pipeline = find_pipeline(repository, "site")
+        text = f"Added {pipeline}. {host} can't reach a cluster,\nso it builds from a snapshot"
     elif changes.added:
         text = f"Added {', '.join(changes.added)}"
     else:
