@@ -46,9 +46,10 @@ def forked(module: str, engine: str = "mkdocs") -> list[str]:
 @cache
 def _start_server() -> str:
     """Return the path of a new server's socket. The server ends when its input is closed, so with this process."""
-    folder = tempfile.TemporaryDirectory()
-    address = f"{folder.name}/socket"
+    # The socket comes first: `make quick` skips the test there, and would leave a folder behind.
     with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as listener:
+        folder = tempfile.TemporaryDirectory()
+        address = f"{folder.name}/socket"
         listener.bind(address)
         listener.listen()
         command = [sys.executable, "-P", __file__, str(listener.fileno())]
