@@ -5,6 +5,7 @@ from functools import cache, partial
 
 import msgspec
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.details import ConfigUse
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
@@ -21,6 +22,7 @@ from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entr
 from kubefolio.integrations.shared.routes import NAMESPACE, ROUTE, NamedWire, use_for_tls
 
 _VERSIONS = "networking.istio.io/v1 networking.istio.io/v1beta1 networking.istio.io/v1alpha3"
+_NO_PROXY = Missing("its Gateway selects no pod", "absent")
 _PROTOCOLS = ("http", "tcp", "tls")
 _GATEWAYS = ("spec.gateways[]", *(f"spec.{protocol}[].match[].gateways[]" for protocol in _PROTOCOLS))
 _DESTINATIONS = tuple(f"spec.{protocol}[].route[].destination.host" for protocol in _PROTOCOLS)
@@ -205,9 +207,29 @@ def _attach(facts: FactSet, route: Route, root: Route, name: str) -> Sequence[At
             return [Detachment(route, NO_GATEWAY)]
         return [Attachment(route, rule, Entrance("gateway", name), tls=None) for rule in list_rules(route)]
     gateway, entrance = _index_gateways(facts)[name]
+    if _selects_nothing(facts, gateway):
+        return [Detachment(route, _NO_PROXY)]
     listeners = [listener for listener in gateway.listeners if listener.allowed_namespaces in ("", root.namespace)]
     attachments = attach_to_listeners(route, root.hosts, entrance, listeners, gateway.listeners)
     return attachments or [Detachment(route, NO_LISTENER)]
+
+
+def _selects_nothing(facts: FactSet, gateway: IstioGateway) -> bool:
+    """Return whether a Gateway is known to select no pod, and no workload that's scaled to zero."""
+    pod_labels = _list_pod_labels(facts)
+    wanted = frozenset(gateway.selector)
+    return bool(wanted and pod_labels) and not any(wanted <= labels for labels in pod_labels)
+
+
+@once
+def _list_pod_labels(facts: FactSet) -> set[frozenset[tuple[Text, Text]]]:
+    """Return the labels of each pod and pod template; nothing unless those of a whole cluster were read."""
+    pods = seen(facts.pods)
+    if any(reading.gap() for reading in (facts.pods, facts.deployments)) or any(pod.rules is None for pod in pods):
+        return set()
+    labels = {frozenset(pod.rules.labels) for pod in pods if pod.rules}
+    labels.update(frozenset(workload.labels) for workload in seen(facts.deployments, facts.daemon_sets))
+    return labels
 
 
 INTEGRATION = Integration(

@@ -37,6 +37,7 @@ IN_MESH = Missing("the route only applies inside the mesh", "absent")
 REFUSED = Missing("the route wasn't accepted", "absent")
 NO_LISTENER = Missing("no listener of the gateway allows the route", "absent")
 NO_GATEWAY = Missing("the gateway that its route names is not there", "absent")
+_NO_CLASS = Missing("its Gateway names a GatewayClass that doesn't exist", "absent")
 MERGED_CLASS = "gateway.envoyproxy.io/owning-gatewayclass"
 """The label of a Service that Envoy Gateway makes for all Gateways of a class."""
 _PORT_NAMES = {80: "web", 8000: "web", 443: "websecure", 8443: "websecure"}
@@ -150,12 +151,23 @@ def _attach(facts: FactSet, route: Route, parent: ParentRef) -> Sequence[Attachm
     # `accepted` is the condition in the status, and None if no controller has reported it.
     if parent.accepted is False or (listener_set and listener_set.accepted is False):
         return [Detachment(route, REFUSED)]
+    if gateway and not parent.accepted and _lacks_class(facts, gateway):
+        return [Detachment(route, _NO_CLASS)]
     if gateway:
         return _attach_to_gateway(route, parent, gateway, listener_set, _index_entrances(facts)[gateway_name])
     # A Gateway is only known to be missing if all were read, and no controller has accepted the route for it.
     if parent.kind == "Gateway" and not parent.accepted and not facts.gateways.gap():
         return [Detachment(route, NO_GATEWAY)]
     return _attach_to_unread(route, parent, gateway_name)
+
+
+def _lacks_class(facts: FactSet, gateway: Gateway) -> bool:
+    """Return whether a cluster lacks a Gateway's class, so that no controller has taken the Gateway."""
+    # Git doesn't show the classes that charts and controllers create.
+    if not facts.deployments.was_asked or facts.gateway_classes.gap() or gateway.addresses:
+        return False
+    classes = [entry.name for entry in seen(facts.gateway_classes)]
+    return bool(classes) and isinstance(gateway.class_name, str) and gateway.class_name not in classes
 
 
 def _attach_to_unread(route: Route, parent: ParentRef, gateway_name: str) -> list[Attachment]:

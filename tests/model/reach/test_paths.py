@@ -32,7 +32,7 @@ from tests.scenarios import without
 
 ISTIO = "networking.istio.io/v1"
 TO_SHOP = {"route": [{"destination": {"host": "shop.shop.svc.cluster.local"}}]}
-ISTIO_PROXY = balancer("edge/proxy", PUBLIC)
+ISTIO_PROXY = (deployment("edge/proxy"), balancer("edge/proxy", PUBLIC))
 TUNNEL_RECORD = {"dnsName": "edge.example.com", "recordType": "CNAME", "targets": ["1234.cfargotunnel.com"]}
 
 
@@ -83,18 +83,19 @@ PATHS = {
         route(),
     ),
     "private Gateway called external": ("unknown", gateway(address=HOME, name="external"), route(name="external")),
-    "VirtualService": ("internet", ISTIO_PROXY, istio_gateway(), virtual_service()),
-    "VirtualService of the mesh": ("inside", ISTIO_PROXY, istio_gateway(), virtual_service(gateways=["mesh"])),
-    "Istio server for its own namespace": ("inside", ISTIO_PROXY, istio_gateway("./*"), virtual_service()),
+    "VirtualService": ("internet", *ISTIO_PROXY, istio_gateway(), virtual_service()),
+    "VirtualService of the mesh": ("inside", *ISTIO_PROXY, istio_gateway(), virtual_service(gateways=["mesh"])),
+    "Istio server for its own namespace": ("inside", *ISTIO_PROXY, istio_gateway("./*"), virtual_service()),
     "delegate": (
         "internet",
-        ISTIO_PROXY,
+        *ISTIO_PROXY,
         istio_gateway(),
         virtual_service({"delegate": {"namespace": "shop", "name": "shop"}}, ["door"], "edge/root"),
         virtual_service(gateways=[]),
     ),
     "Ingress in front of Istio": (
         "internet",
+        deployment("edge/proxy"),
         service("edge/proxy"),
         ingress("alb", place="edge/alb", hosts={"*.example.com": "proxy"}),
         istio_gateway(),

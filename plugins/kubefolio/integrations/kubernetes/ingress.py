@@ -34,6 +34,7 @@ from kubefolio.integrations.traefik.routers import serve_ingress
 
 _NO_STATUS = Missing("its controller has given an address to other Ingresses, but not to this one", "undecidable")
 _NO_CLASS = Missing("its Ingress has neither an address nor a class that exists", "undecidable")
+_ABSENT_CLASS = Missing("its Ingress names an IngressClass that doesn't exist", "absent")
 _ONLY_REDIRECTS = Missing("the route only redirects to another address", "absent")
 _TWIN = Missing("its IngressClass has the same controller as another, so both may serve it", "undecidable")
 
@@ -55,7 +56,45 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
         if ingress.redirects and entrance.product == "nginx":
             yield Detachment(ingress, _ONLY_REDIRECTS, is_mistake=False)
             continue
+        if _names_absent_class(facts, ingress, entrance):
+            yield Detachment(ingress, _ABSENT_CLASS)
+            continue
         yield from _attach(facts, ingress, entrance)
+
+
+def _names_absent_class(facts: FactSet, ingress: Route, entrance: Entrance) -> bool:
+    """Return whether nothing serves an Ingress, because its `ingressClassName` is no class and no controller's name.
+
+    The older annotation needs no IngressClass, and Git doesn't show the classes that charts create.
+    """
+    if not (ingress.class_name and facts.deployments.was_asked) or facts.ingress_classes.gap():
+        return False
+    may_be_served = ingress.addresses or entrance.zone or entrance.services
+    return not may_be_served and _explain_missing_address(facts, entrance) is _NO_CLASS
+
+
+@once
+def find_untaken_ingresses(facts: FactSet) -> Mapping[tuple[str, str, str], Missing]:
+    """Return the Ingresses of a cluster that seem to have no controller, by kind, namespace and name, with the reason.
+
+    That isn't proof, so they still count as ways in.
+    """
+    untaken: dict[tuple[str, str, str], Missing] = {}
+    if not facts.deployments.was_asked:
+        return untaken
+    has_classes = facts.ingress_classes.gap() or seen(facts.ingress_classes)
+    for ingress in seen(facts.ingresses):
+        if ingress.has_address is not False:
+            continue
+        entrance = _find_entrance(facts, ingress)
+        if entrance.zone or serve_ingress(facts, ingress):
+            continue
+        reason = _explain_missing_address(facts, entrance)
+        if not (has_classes or entrance.services):
+            reason = _NO_CLASS
+        if reason:
+            untaken[ingress.kind, ingress.namespace, ingress.name] = reason
+    return untaken
 
 
 def _has_second_controller(facts: FactSet, ingress: Route) -> bool:
