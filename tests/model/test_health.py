@@ -135,11 +135,11 @@ def test_the_public_edition_has_the_same_states():
     [
         ([], [workload(), pod()], "healthy"),
         ([], [DOWN, CRASHING], "crashing"),
-        ([{"ip": "192.0.2.1"}], [workload(), pod()], "healthy"),
+        ([{"ip": "192.0.2.1"}], [workload(), pod()], "waiting"),
         ([], [workload(), pod(status={"startTime": JUST_NOW})], "starting"),
     ],
 )
-def test_the_pods_decide_if_argo_cd_stays_progressing(addresses, running, state):
+def test_the_pods_decide_if_an_ingress_keeps_argo_cd_progressing(addresses, running, state):
     ingress = thing("networking.k8s.io/v1", "Ingress", "shop/shop", status={"loadBalancer": {"ingress": addresses}})
     progressing = argo_application("Progressing")
     progressing["status"]["resources"].append({"kind": "Ingress", "namespace": "shop", "name": "shop"})

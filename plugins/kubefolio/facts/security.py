@@ -1,6 +1,6 @@
 """Service accounts, mutual TLS, certificates, sources of Secrets, and network policies that aren't Kubernetes' own."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Literal
 
 import msgspec
@@ -11,6 +11,9 @@ from kubefolio.facts.editions import Name, Private, Public
 from kubefolio.facts.selector import Selector
 
 Direction = Literal["Ingress", "Egress"]
+
+_TIME_TO_ISSUE = timedelta(minutes=10)
+"""An ACME challenge usually takes a minute or two, also by DNS."""
 
 
 class ServiceAccount(Namespaced, frozen=True):
@@ -42,6 +45,18 @@ class Certificate(Namespaced, frozen=True):
     dns_names: Public[int | Missing] = NOT_RECORDED
     """How many names it has."""
     details: Private[CertificateDetails | None] = None
+    unready_since: Private[datetime | None] = None
+    """None if it's ready, or if that time wasn't recorded."""
+
+    def is_stuck(self, now: datetime | None) -> bool:
+        """Return whether it isn't ready, unless cert-manager has only just begun to issue it."""
+        if now and self.unready_since:
+            return now - self.unready_since > _TIME_TO_ISSUE
+        return self.ready is False
+
+    def is_renewal_overdue(self, now: datetime | None) -> bool:
+        """Return whether cert-manager should have renewed it by now. It stays `ready` until it expires."""
+        return bool(self.renewal_at and now and now - self.renewal_at > _TIME_TO_ISSUE)
 
     def has_expired(self, now: datetime | None) -> bool:
         """Return whether it's known to have expired. It stays `ready` if cert-manager is down."""

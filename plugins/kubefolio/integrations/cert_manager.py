@@ -2,12 +2,21 @@
 
 import re
 from collections.abc import Iterator
+from datetime import datetime
 
 from kubefolio.facts.details import CertificateDetails
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.common import Kind, condition, length, reference
+from kubefolio.integrations.shared.common import (
+    ConditionWire,
+    Kind,
+    condition,
+    find_condition,
+    length,
+    parse_moment,
+    reference,
+)
 from kubefolio.integrations.shared.decode import Text, convert
 from kubefolio.integrations.shared.safeguards import Safeguard
 
@@ -28,6 +37,14 @@ def _read_details(
     return CertificateDetails(Text(secret or ""), tuple(map(Text, hosts)), other_names)
 
 
+def _read_unready_since(conditions: list[ConditionWire] | None, created_at: datetime | None) -> datetime | None:
+    """Return since when a Certificate isn't ready. It has no condition at all while cert-manager is down."""
+    ready = find_condition(conditions, "Ready")
+    if ready.status == "True":
+        return None
+    return parse_moment(ready.last_transition_time) or created_at
+
+
 _DETAILS = [f"spec.{key}" for key in ("secretName", "commonName", "dnsNames", "ipAddresses", "uris", "emailAddresses")]
 
 INTEGRATION = Integration(
@@ -40,6 +57,7 @@ INTEGRATION = Integration(
             "certificates",
             "cert-manager.io/v1 Certificate",
             ready=condition("Ready"),
+            unready_since=convert(_read_unready_since, "status.conditions", "metadata.creationTimestamp"),
             not_after="status.notAfter",
             renewal_at="status.renewalTime",
             issuer=reference("spec.issuerRef", "Issuer"),

@@ -23,6 +23,7 @@ HealthState = Literal[
     "dead-end",
     "updating",
     "starting",
+    "waiting",
     "paused",
     "healthy",
     "running",

@@ -1,6 +1,7 @@
 """The list of cert-manager's Certificates."""
 
 from collections.abc import Iterator
+from datetime import datetime
 from typing import NamedTuple
 
 from kubefolio.core.language import mark
@@ -13,12 +14,14 @@ from kubefolio.model.reference.scope import Scope, Subject
 from kubefolio.model.reference.secrets import describe_used, index_uses
 
 EXPIRED = remark(mark("expired"), audience="audit")
+NOT_READY = remark(mark("not ready"), audience="audit")
+NOT_RENEWED = remark(mark("renewal overdue"), audience="audit")
 
 
 class _Entry(NamedTuple):
     subject: Subject
     certificate: Certificate
-    has_expired: bool
+    now: datetime | None
 
 
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
@@ -29,7 +32,7 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
         secret = certificate.details.secret if certificate.details else ""
         key = ("Certificate", certificate.namespace, certificate.name)
         subject = describe_used(scope, key, uses["Secret", certificate.namespace, secret])
-        yield _Entry(subject, certificate, certificate.has_expired(now))
+        yield _Entry(subject, certificate, now)
 
 
 def _read_names(entry: _Entry) -> Iterator[Line]:
@@ -52,12 +55,17 @@ def _read_issuer(entry: _Entry) -> Iterator[Line]:
 
 
 def _read_expiry(entry: _Entry) -> Iterator[Line]:
-    if entry.certificate.not_after:
-        yield show(Moment(entry.certificate.not_after))
-    if entry.has_expired:
+    certificate = entry.certificate
+    if certificate.not_after:
+        yield show(Moment(certificate.not_after))
+    if certificate.has_expired(entry.now):
         yield EXPIRED
-    elif entry.certificate.ready is False:
-        yield remark(mark("not ready"), audience="audit")
+    elif certificate.is_stuck(entry.now):
+        yield NOT_READY
+    elif certificate.is_renewal_overdue(entry.now):
+        yield NOT_RENEWED
+    elif certificate.ready is False:
+        yield remark(mark("being issued"), audience="audit")
 
 
 LISTING = Listing[_Entry](

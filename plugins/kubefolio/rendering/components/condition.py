@@ -31,6 +31,7 @@ _WORDS: Mapping[str, tuple[str, str]] = {
     "evicted": (mark("Evicted repeatedly"), mark("keeps being evicted")),
     "overdue": (mark("Overdue"), mark("has a job that's overdue")),
     "updating": (mark("Updating"), mark("is updating")),
+    "waiting": (mark("Still in progress"), mark("is still in progress")),
     "running": (mark("Job running"), mark("is running a job")),
     "stopped": (mark("Stopped"), mark("is stopped")),
     "scheduled": (mark("Scheduled"), mark("is scheduled")),
@@ -39,6 +40,7 @@ _WORDS: Mapping[str, tuple[str, str]] = {
 _EXPLANATIONS: Mapping[str, str] = {
     "run-failed": mark("Job: {name}"),
     "dead-end": mark("Requests for the Service {name} reach no pod"),
+    "waiting": mark("Argo CD waits for an object other than its pods"),
     "overdue": mark("{name} hasn't succeeded for several of its schedules"),
 }
 REASONS: Mapping[str, tuple[str, str]] = {reason: _WORDS[state] for reason, state in POD_FAILURES.items()}

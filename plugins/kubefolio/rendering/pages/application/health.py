@@ -80,7 +80,15 @@ def list_clues(world: World, application: Application) -> tuple[Clue, ...]:
         clues += _list_pod_clues(world, application, condition.pod)
     elif is_failing:
         clues += _list_workload_clues(application, condition)
+    elif application.gitops and _is_waiting(application):
+        command = format_command("argocd app get {}/{}", application.gitops.namespace, application.gitops.name)
+        clues.append(Clue(tr("What to check next"), command, is_command=True))
     return tuple(clue for clue in clues if clue.text and _may_show(world, clue))
+
+
+def _is_waiting(application: Application) -> bool:
+    verdict = application.health_verdict
+    return not isinstance(verdict, NotKnown) and verdict.value.state == "waiting"
 
 
 def _may_show(world: World, clue: Clue) -> bool:

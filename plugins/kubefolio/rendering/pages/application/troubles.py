@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kubefolio.core.language import tr, tr_known, trn
+from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
+from kubefolio.integrations.kubernetes.ingress import find_untaken_ingresses
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.dead_ends import lacks_service
 from kubefolio.model.reach.ports import NO_ADDRESS
-from kubefolio.model.reference.certificates import EXPIRED
+from kubefolio.model.reference.certificates import EXPIRED, NOT_READY, NOT_RENEWED
 from kubefolio.model.status.gateways import list_dead_proxies, list_gateways
 from kubefolio.model.usage.restarts import Restarts
 from kubefolio.rendering.components.chart import WEEK
@@ -25,6 +26,12 @@ from kubefolio.rendering.reference.shown import open_lists
 
 _NODE_RESTARTED = "Unknown"
 """The reason of a container's stop if its node lost power."""
+_CERTIFICATE_WARNINGS = (
+    (EXPIRED, mark("A certificate has expired"), mark("cert-manager hasn't renewed {names}.")),
+    (NOT_READY, mark("A certificate isn't ready"), mark("cert-manager hasn't issued {names}.")),
+    (NOT_RENEWED, mark("A certificate's renewal is overdue"), mark("cert-manager hasn't renewed {names}.")),
+)
+"""Each remark in the list of certificates, with the title and the text of its warning."""
 
 
 def list_warnings(world: World, application: Application) -> Iterator[Note]:
@@ -36,9 +43,10 @@ def list_warnings(world: World, application: Application) -> Iterator[Note]:
 
 
 def warn_of_outages(world: World, application: Application) -> Iterator[Note]:
-    """Yield why requests don't reach an application, on the private site."""
+    """Yield why requests fail, or soon will, on the private site."""
     if not (world.site.is_private and application.is_local):
         return
+    yield from _warn_of_certificates(world, application)
     dead = list_dead_proxies(application, world.facts)
     if names := sorted({name for of_way in dead for name in of_way}):
         title = tr("Its gateway is down") if all(dead) else tr("One of its ways in is down")
@@ -49,12 +57,15 @@ def warn_of_outages(world: World, application: Application) -> Iterator[Note]:
         if way.is_rejected and way.reason:
             yield Note(tr("A route isn't served"), tr("Reason: {reason}.", reason=tr_known(way.reason.missing)))
             return
+    for route in application.routes:
+        if doubt := find_untaken_ingresses(world.facts).get((route.kind, route.namespace, route.name)):
+            yield Note(tr("A route may not be served"), tr("Reason: {reason}.", reason=tr_known(doubt.missing)))
+            return
 
 
 def warn_of_running(world: World, application: Application) -> Iterator[Note]:
     """Yield the other warnings about how it runs, the worst first."""
     if world.site.is_private and application.is_local:
-        yield from _warn_of_certificates(world, application)
         yield from _warn_of_replicas(world, application)
     yield from warn_of_sync(application)
     yield from _warn_of_addresses(world, application)
@@ -67,10 +78,11 @@ def warn_of_running(world: World, application: Application) -> Iterator[Note]:
 
 
 def _warn_of_certificates(world: World, application: Application) -> Iterator[Note]:
-    """Yield a warning if the list of certificates calls one of the application's expired."""
+    """Yield a warning if the list of certificates says that one of the application's has a problem."""
     rows = open_lists(world).select("certificates", application)
-    if names := [row.name for row in rows if any(EXPIRED in cell for cell in row.cells)]:
-        yield Note(tr("A certificate has expired"), tr("cert-manager hasn't renewed {names}.", names=", ".join(names)))
+    for remark, title, text in _CERTIFICATE_WARNINGS:
+        if names := [row.name for row in rows if any(remark in cell for cell in row.cells)]:
+            yield Note(tr(title), tr(text, names=", ".join(names)))
 
 
 def _warn_of_replicas(world: World, application: Application) -> Iterator[Note]:

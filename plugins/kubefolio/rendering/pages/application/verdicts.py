@@ -47,7 +47,7 @@ def explain_running(world: World, application: Application) -> Iterator[Grounds]
 
 
 def _is_controller_waiting(application: Application) -> bool:
-    """Return whether all that runs is healthy, while Argo CD or Flux waits for more, such as a Certificate."""
+    """Return whether all that runs is healthy, while Argo CD or Flux waits for more, such as an Ingress's address."""
     if not application.gitops or application.is_part:  # it may wait for another part
         return False
     return application.health == "Healthy" and application.gitops.health == "Progressing"
