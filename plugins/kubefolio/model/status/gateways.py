@@ -3,11 +3,13 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 
+from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Gateway
+from kubefolio.integrations.kubernetes.ingress import find_untaken_ingresses
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.dependencies.edges import software_id
@@ -60,6 +62,14 @@ def list_dead_proxies(application: Application, facts: FactSet) -> list[list[str
         steps = [workloads for workloads in _list_steps(application, way, facts) if silent.issuperset(workloads)]
         dead.append([name for workloads in steps for _kind, _namespace, name in workloads])
     return dead
+
+
+def find_route_doubt(application: Application, facts: FactSet) -> Missing | None:
+    """Return why one of an application's routes seems to have no controller."""
+    for route in application.routes:
+        if doubt := find_untaken_ingresses(facts).get((route.kind, route.namespace, route.name)):
+            return doubt
+    return None
 
 
 def _list_steps(application: Application, way: Way, facts: FactSet) -> Iterator[list[Key]]:

@@ -8,12 +8,11 @@ from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
-from kubefolio.integrations.kubernetes.ingress import find_untaken_ingresses
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.dead_ends import lacks_service
 from kubefolio.model.reach.ports import NO_ADDRESS
 from kubefolio.model.reference.certificates import EXPIRED, NOT_READY, NOT_RENEWED
-from kubefolio.model.status.gateways import list_dead_proxies, list_gateways
+from kubefolio.model.status.gateways import find_route_doubt, list_dead_proxies, list_gateways
 from kubefolio.model.usage.restarts import Restarts
 from kubefolio.rendering.components.chart import WEEK
 from kubefolio.rendering.components.encode import format_day
@@ -57,10 +56,8 @@ def warn_of_outages(world: World, application: Application) -> Iterator[Note]:
         if way.is_rejected and way.reason:
             yield Note(tr("A route isn't served"), tr("Reason: {reason}.", reason=tr_known(way.reason.missing)))
             return
-    for route in application.routes:
-        if doubt := find_untaken_ingresses(world.facts).get((route.kind, route.namespace, route.name)):
-            yield Note(tr("A route may not be served"), tr("Reason: {reason}.", reason=tr_known(doubt.missing)))
-            return
+    if doubt := find_route_doubt(application, world.facts):
+        yield Note(tr("A route may not be served"), tr("Reason: {reason}.", reason=tr_known(doubt.missing)))
 
 
 def warn_of_running(world: World, application: Application) -> Iterator[Note]:
