@@ -45,7 +45,7 @@
   resources: [targetgroupbindings]
   verbs: [list]
 - apiGroups: [external-secrets.io]
-  resources: [externalsecrets]
+  resources: [clustersecretstores, externalsecrets, secretstores]
   verbs: [list]
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsendpoints]

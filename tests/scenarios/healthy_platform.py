@@ -23,6 +23,7 @@ from kubefolio.facts.security import (
     OrderedPolicy,
     PeerAuthentication,
     SecretSource,
+    SecretStore,
     ServiceAccount,
 )
 from kubefolio.facts.selector import Selector
@@ -78,6 +79,8 @@ def _security() -> dict[str, Reading[Any]]:
         ),
         "sealed_secrets": found(SecretSource(U("SealedSecret"), U("web"), U("token"), True)),
         "external_secrets": found(SecretSource(U("ExternalSecret"), U("db"), U("login"), False)),
+        "secret_stores": found(SecretStore(U("SecretStore"), U("db"), U("vault"), (), ((U("db"), U("vault-token")),))),
+        "cluster_secret_stores": found(SecretStore(U("ClusterSecretStore"), U(""), U("cloud"))),
         "service_monitors": found(Monitor(U("ServiceMonitor"), U("web"), U("web"), web, False, ())),
         "pod_monitors": found(Monitor(U("PodMonitor"), U("db"), U("db"), Selector(((U("app"), U("db")),)), True, ())),
     }

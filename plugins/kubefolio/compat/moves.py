@@ -430,6 +430,12 @@ MOVED_NAMES = {
     "model.reach.survey": {
         "model.reach.routes": "MAY_BE_FORWARDED UNCLEAR_HOST UNCLEAR_TARGET",
     },
+    "sources.kubernetes.dump": {
+        "integrations.shared.common": "CUSTOM_KUBERNETES_GROUPS",
+    },
+    "model.reference.secrets": {
+        "compat.secrets": "list_kept_by list_unmade",
+    },
     "model.verdict": {
         "compat.gaps": "find_unread",
     },

@@ -14,6 +14,8 @@ class ServerVersion(msgspec.Struct, frozen=True):
     git_version: Public[Untrusted]
     """With the distribution's suffix, as in `v1.34.6+k3s1`."""
     platform: Public[Untrusted | Missing] = NOT_RECORDED
+    endpoint: Private[Untrusted] = Untrusted("")
+    """The API server's URL in the kubeconfig; empty for a dump, from inside a pod, and in older snapshots."""
 
 
 class ClusterVersion(msgspec.Struct, frozen=True):

@@ -96,6 +96,8 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     """Whether its controller is told to overlook some differences."""
     ignores_images: Public[bool | Missing] = NOT_RECORDED
     links: Private[Links] = ()
+    decryption_secret: Private[Untrusted] = Untrusted("")
+    """The Secret with the key of SOPS, in its own namespace; empty if it names none, and in older snapshots."""
 
     @property
     def is_local(self) -> bool:
@@ -124,6 +126,8 @@ class FluxSource(Namespaced, frozen=True):
 
     kind: Public[Untrusted]
     url: AliasedUrl[Untrusted]
+    secret: Private[Untrusted] = Untrusted("")
+    """The Secret that it signs in with; empty if it names none, and in older snapshots."""
 
 
 class ApplicationSet(Namespaced, frozen=True):

@@ -10,6 +10,9 @@ from kubefolio.facts.editions import Private, Public
 ConfigKind = Literal["Secret", "ConfigMap"]
 Purpose = Literal["variables", "files", "pull", "driver", "tls"]
 """pull: credentials for a registry; driver: credentials for a volume's storage."""
+StartPurpose = Literal["decryption", "source", "server", "renderer"]
+"""decryption: the key of SOPS; source: the login for one of Flux's sources; server: what a secret server takes;
+renderer: what Argo CD's repo server mounts, such as a plugin's key."""
 Retention = tuple[tuple[str, Untrusted], ...]
 """Rules with their amounts, such as `("daily", "7")`. `age` has a duration of Go; in `within`, `2m` are months."""
 
@@ -26,6 +29,14 @@ class ConfigUse(msgspec.Struct, frozen=True, omit_defaults=True):
     """Empty for the namespace of the object that names it."""
     hosts: Private[tuple[Untrusted, ...]] = ()
     """The hosts that a certificate is for, if its route or listener says."""
+
+
+class StartSecret(msgspec.Struct, frozen=True):
+    """A Secret without which Argo CD, Flux or a secret server doesn't start."""
+
+    namespace: Private[Untrusted]
+    name: Private[Untrusted]
+    purpose: Public[StartPurpose]
 
 
 class Location(msgspec.Struct, frozen=True):

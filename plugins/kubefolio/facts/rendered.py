@@ -5,6 +5,7 @@ import msgspec
 from kubefolio.facts import security, storage
 from kubefolio.facts.backups import DeclaredSchedule, ObjectStore
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.details import StartSecret
 from kubefolio.facts.editions import Private, Public
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Pod, Workload
@@ -44,7 +45,11 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     object_stores: Private[tuple[ObjectStore, ...]] = ()
     replication_sources: Private[tuple[storage.ReplicationSource, ...]] = ()
     schedules: Private[tuple[DeclaredSchedule, ...]] = ()
+    secret_stores: Private[tuple[security.SecretStore, ...]] = ()
+    cluster_secret_stores: Private[tuple[security.SecretStore, ...]] = ()
+    start_secrets: Private[tuple[StartSecret, ...]] = ()
+    """Those that its Flux object and its charts' values name."""
 
 
-_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules")
+_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules", "start_secrets")
 OBJECT_FIELDS = tuple(field for field in Rendered.__struct_fields__ if field not in _OWN_FIELDS)

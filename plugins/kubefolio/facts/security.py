@@ -76,6 +76,19 @@ class SecretSource(msgspec.Struct, frozen=True):
     """The Secret that it creates; empty if it creates none, and in older snapshots."""
 
 
+class SecretStore(msgspec.Struct, frozen=True):
+    """A SecretStore or a ClusterSecretStore of External Secrets. Of its provider, only names and hosts are kept."""
+
+    kind: Public[Untrusted]
+    namespace: Private[Untrusted]
+    """Empty for a ClusterSecretStore."""
+    name: Private[Untrusted]
+    hosts: Private[tuple[Untrusted, ...]] = ()
+    """The servers that it calls, unless the provider has a fixed one."""
+    logins: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+    """Namespace and name of each Secret that it signs in with. Without a namespace, it's beside each ExternalSecret."""
+
+
 class CiliumRule(msgspec.Struct, frozen=True):
     selector: Public[Selector]
     """Only labels that aren't read have a source, such as `reserved:` or `k8s:`."""

@@ -36,6 +36,7 @@ _MODULES = (
     "cert_manager",
     "external_secrets",
     "sealed_secrets",
+    "secret_servers",
     "prometheus_operator",
     "velero",
     "longhorn",

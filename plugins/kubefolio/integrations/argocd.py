@@ -26,11 +26,14 @@ from kubefolio.facts.delivery import (
     SyncResult,
     parse_wave,
 )
+from kubefolio.facts.details import StartSecret
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.facts.values import dotted, mappings, text
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.shared.base import Integration
+from kubefolio.integrations.shared.charts import KnownChart, Release
 from kubefolio.integrations.shared.common import ConditionWire, Kind, OwnerReference, find_condition, moment
 from kubefolio.integrations.shared.decode import Text, Wire, constant, convert
 from kubefolio.integrations.shared.recogniser import Recogniser
@@ -336,6 +339,14 @@ def _tracks(application: GitopsApplication, workload: Workload) -> bool:
     return marks.instance in names and not marks.helm_release  # Helm sets the same label
 
 
+def _list_mounted_secrets(release: Release) -> Iterator[StartSecret]:
+    """Yield the Secrets without which the repo server doesn't start, such as the key of a plugin for SOPS."""
+    for volume in mappings(dotted(release.values, "repoServer.volumes")):
+        name = text(dotted(volume, "secret.secretName"))
+        if name and dotted(volume, "secret.optional") is not True:
+            yield StartSecret(text(release.namespace), name, "renderer")
+
+
 INTEGRATION = Integration(
     name="Argo CD",
     understood=(
@@ -380,6 +391,7 @@ INTEGRATION = Integration(
             suspended=convert(_is_skipped, "metadata.annotations[argocd.argoproj.io/skip-reconcile]"),
             compared_at=moment("status.reconciledAt"),
             ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[_IgnoredWire]]),
+            decryption_secret=constant(""),
             ignores_images=convert(_ignores_images, "spec.ignoreDifferences"),
         ),
         Kind(
@@ -399,4 +411,5 @@ INTEGRATION = Integration(
             source_repositories=convert(_list_repositories, "spec.sourceRepos"),
         ),
     ),
+    charts=(KnownChart(name="argo-cd", list_secrets=_list_mounted_secrets),),
 )

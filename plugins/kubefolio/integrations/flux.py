@@ -1,5 +1,6 @@
 """Flux: Kustomizations and HelmReleases, as the same type of fact as Argo CD's Applications."""
 
+import re
 from collections.abc import Iterator, Mapping
 from datetime import datetime
 
@@ -17,11 +18,13 @@ from kubefolio.facts.delivery import (
     ManagedObject,
     SyncResult,
 )
+from kubefolio.facts.details import StartSecret
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.urls import strip_credentials
+from kubefolio.facts.values import dotted, mappings, string
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.charts import KnownChart
+from kubefolio.integrations.shared.charts import KnownChart, Release
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, opposite
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant, convert
 from kubefolio.integrations.shared.routes import NamedWire
@@ -31,6 +34,7 @@ from kubefolio.integrations.shared.safeguards import Safeguard
 INVENTORY_SEPARATORS = 3
 _SOURCES = "source.toolkit.fluxcd.io"
 _DRIFT_MODE = "spec.driftDetection.mode"
+_DEFAULT_KEY = re.compile(r"--sops-age-secret=([\w.-]+)")
 _NOT_ATTEMPTED: Mapping[str, SyncResult] = {
     "DependencyNotReady": "waiting",
     "ArtifactFailed": "no-source",
@@ -230,7 +234,15 @@ def _read_url(url: str | None) -> Text:
 
 
 def _source_kind(field: str, kind: str) -> Kind:
-    return Kind(field, f"{_SOURCES}/v1 {_SOURCES}/v1beta2 {kind}", url=convert(_read_url, "spec.url"))
+    names = f"{_SOURCES}/v1 {_SOURCES}/v1beta2 {kind}"
+    return Kind(field, names, url=convert(_read_url, "spec.url"), secret="spec.secretRef.name")  # noqa: S106  # a path
+
+
+def _list_default_keys(release: Release) -> Iterator[StartSecret]:
+    """Yield the key of SOPS that a patch gives kustomize-controller for all Kustomizations."""
+    for patch in mappings(dotted(release.values, "instance.kustomize.patches")):
+        for name in _DEFAULT_KEY.findall(string(patch.get("patch"))):
+            yield StartSecret(Text(release.namespace), Text(name), "decryption")
 
 
 def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
@@ -317,6 +329,7 @@ INTEGRATION = Integration(
             source_object=convert(_refer_to_source, "metadata.namespace", "spec.sourceRef"),
             revision="status.lastAppliedRevision",
             decrypts=convert(lambda provider: provider == "sops", "spec.decryption.provider", types=[str]),
+            decryption_secret="spec.decryption.secretRef.name",  # noqa: S106  # a path
             history=convert(_list_applied, "status.history"),
             app_version=constant(""),
             deployed_at=convert(_find_last_applied, "status.history"),
@@ -338,6 +351,7 @@ INTEGRATION = Integration(
             depends_on=convert(_read_needs, "metadata.namespace", "spec.dependsOn"),
             source_object=convert(_refer_to_source, "metadata.namespace", "spec.chart.spec.sourceRef", "spec.chartRef"),
             revision=latest_release("chart_version"),
+            decryption_secret=constant(""),
             history=convert(releases, "status.history"),
             deployed_at=latest_release("last_deployed"),
             app_version=latest_release("app_version"),
@@ -345,7 +359,7 @@ INTEGRATION = Integration(
         ),
     ),
     charts=(
-        KnownChart(name="flux-instance", services={"instance": "webhook-receiver"}),
+        KnownChart(name="flux-instance", services={"instance": "webhook-receiver"}, list_secrets=_list_default_keys),
         KnownChart(name="flux2", services={"webhookReceiver": "webhook-receiver"}),
     ),
 )

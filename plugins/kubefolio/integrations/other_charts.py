@@ -45,7 +45,6 @@ def _list_kiali_offers(release: Release) -> Iterator[Offer]:
 _CHARTS = (
     KnownChart(name="aistor-objectstore", services={"objectStore": "minio"}, resource_name_at="objectStore.name"),
     KnownChart(name="authentik", volume_keys=r"(?!redis\.)", other_volume_keys_in=r"(202[1-4]|2025\.[1-9])\."),
-    KnownChart(name="connect", services={"connect": "onepassword-connect"}),
     KnownChart(name="gitlab", list_shared_hosts=_list_gitlab_hosts),
     KnownChart(name="grafana", is_persistence_off=True),
     KnownChart(name="harbor", list_parts_without_claim=_list_harbor_parts_without_claim),

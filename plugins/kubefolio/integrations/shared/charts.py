@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.dependencies import ClassKind, DeclaredClass, Offer
+from kubefolio.facts.details import StartSecret
 from kubefolio.facts.values import Body, dotted, string
 
 DEFAULT_CLASS = ""
@@ -49,6 +50,9 @@ class KnownChart:
     """The path of the name of a custom resource that an operator names Services after."""
     list_offers: Callable[[Release], Iterable[Offer]] = _nothing
     """Further Services, such as one in another namespace."""
+
+    list_secrets: Callable[[Release], Iterable[StartSecret]] = _nothing
+    """The Secrets that it takes, and that a new cluster needs before any other."""
 
     has_ingress_by_default: bool = False
     list_shared_hosts: Callable[[Body], Collection[str]] = _nothing

@@ -35,6 +35,12 @@ from kubefolio.integrations.shared.maker_labels import read_maker
 LABELS = "metadata.labels"
 SCRAPE = "metadata.annotations[prometheus.io/scrape]"
 HELM = "metadata.annotations[meta.helm.sh/release-{}]"
+CUSTOM_KUBERNETES_GROUPS = (
+    "gateway.networking.k8s.io",
+    "snapshot.storage.k8s.io",
+    "externaldns.k8s.io",
+    "policy.networking.k8s.io",
+)
 
 
 class OwnerReference(Wire):
@@ -140,6 +146,11 @@ def plural(kind: str) -> str:
     """Return the name of a kind in API paths, such as `ingresses`, `networkpolicies` and `gateways`."""
     name = re.sub(r"(?<![aeiou])y$", "ie", kind.lower())
     return f"{name}es" if name.endswith("s") else f"{name}s"
+
+
+def is_custom_group(group: str) -> bool:
+    """Return whether the kinds of an API group need CRDs."""
+    return group in CUSTOM_KUBERNETES_GROUPS or ("." in group and not group.endswith(".k8s.io"))
 
 
 class Kind:

@@ -17,6 +17,7 @@ from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.dependencies.edges import Kind, software_id
 from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.roles import CONTROLLERS, FOUNDATION
+from kubefolio.model.dependencies.secret_supply import list_supplies
 from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.ownership import identify
@@ -38,7 +39,7 @@ class Stage:
 
 @once
 def list_stages(facts: FactSet) -> list[Stage]:
-    """Return the start order: by sync wave, each application after its `dependsOn`, databases and backup tool."""
+    """Return the start order: by sync wave, each application after its `dependsOn`, data and Secrets."""
     needs = _index_needs(facts, _NEEDED_TO_START)
     _add_backup_tools(facts, needs)
     foundation = [application for application in needs if software_id(application) in FOUNDATION]
@@ -46,6 +47,7 @@ def list_stages(facts: FactSet) -> list[Stage]:
     for application in foundation:
         del needs[application]
     needs = {user: targets.difference(foundation) for user, targets in needs.items()}
+    _add_secret_suppliers(facts, needs)
 
     ranks = _rank(needs, index_main_waves(facts))
     needed = set[Application]().union(*needs.values())
@@ -70,6 +72,25 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
         for claim in application.claims:
             tools.update(plain(copy.tool) for copy in find_backups(facts).answer(claim).copies)
         targets.update(by_software[tool] for tool in tools if tool in by_software)
+
+
+def _add_secret_suppliers(facts: FactSet, needs: Mapping[Application, set[Application]]) -> None:
+    """Make each application wait for its secret store, unless the store needs it, as a Vault needs its storage."""
+    for supply in list_supplies(facts):
+        for user, supplier in supply.list_waits():
+            if user in needs and supplier in needs and user not in _list_prior(supplier, needs):
+                needs[user].add(supplier)
+
+
+def _list_prior(application: Application, needs: Mapping[Application, set[Application]]) -> set[Application]:
+    """Return an application, and all that it needs directly or indirectly."""
+    prior = {application}
+    waiting = [application]
+    while waiting:
+        further = needs[waiting.pop()] - prior
+        prior |= further
+        waiting += further
+    return prior
 
 
 def _rank(

@@ -7,7 +7,7 @@ What the lists lack:
 - The Jobs of a CronJob have no rows of their own, and neither has a ReplicaSet without a Deployment, or a container
   from `kubectl debug`.
 - A Secret that no pod, route or gateway names only has a row if a SealedSecret, an ExternalSecret or a Certificate
-  makes it, a backup's store names it, or Git declares it. That row is never public.
+  makes it, a secret store or a backup's store names it, or Git declares it. That row is never public.
 - An empty retention means that the schedule sets none, so the tool's default or a policy elsewhere applies. A last
   success is only known while the cluster has the record of it.
 - A route's conditions on headers, methods and queries, and the paths that it excludes, aren't shown. A link uses HTTPS

@@ -81,6 +81,8 @@ class Scope:
         self.hashed: set[Key] = set()
         """The objects whose names in Git lack the hash that kustomize adds."""
         self.schedules: list[DeclaredSchedule] = []
+        self.manifests: list[Rendered] = []
+        """What Git has for each application, if there's no cluster."""
         self._owners: dict[Key, dict[ApplicationId, None]] = defaultdict(dict)
 
     def assign(self, owned: Mapping[Application, Iterable[Key]]) -> None:
@@ -99,6 +101,17 @@ class Scope:
         for key in keys:
             owners |= self._owners.get(key, {})
         return tuple(owners)
+
+    def list_deployed(self, chosen: Iterable[Application] | None = None) -> list[Key]:
+        """Return the objects of these applications; by default, also all others that Git, Argo CD or Flux list."""
+        if chosen is not None:
+            identities = set(map(identify_application, chosen))
+            return [key for key, owners in self._owners.items() if not identities.isdisjoint(owners)]
+        keys = list(self.files)
+        for unit in seen(self.facts.argocd_applications, self.facts.flux_kustomizations):
+            if unit.is_local:
+                keys += [(child.kind, child.namespace, child.name) for child in unit.objects]
+        return keys
 
     def describe(self, key: Key, users: Iterable[Key] = (), audience: Audience = "public") -> Subject:
         """Return the subject of an object's row. It goes to the applications of its users, or else to its own."""
@@ -198,6 +211,7 @@ def _open_git(
     here = [each for each in known if any(cluster in part.application.clusters for part in each.declarations)]
     scope.assign({application: _list_members(application) for application in here})
     scope.assign({application: _list_deployed(application) for application in here})
+    scope.manifests = rendered
     for manifests in rendered:
         scope.files |= _index_files(manifests)
         scope.hashed.update(manifests.hashed)

@@ -8,7 +8,6 @@ from typing import NamedTuple
 from kubefolio.core.language import mark
 from kubefolio.facts.details import ConfigUse, Purpose
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import IstioGateway
 from kubefolio.facts.reference import (
@@ -18,11 +17,12 @@ from kubefolio.facts.reference import (
     Line,
     Term,
 )
+from kubefolio.facts.security import SecretSource, SecretStore
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.ownership import Key
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS
-from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject, list_scopes
+from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject
 
 _PURPOSES: Mapping[Purpose, str] = {
     "variables": mark("{0}, as variables"),
@@ -78,7 +78,8 @@ def _locate_proxies(scope: Scope, selector: Iterable[tuple[str, str]]) -> list[s
     return sorted({workload.namespace for workload in workloads if wanted and wanted.issubset(workload.labels)})
 
 
-def _index_makers(facts: FactSet) -> Mapping[Key, list[Key]]:
+def index_makers(facts: FactSet) -> Mapping[Key, list[Key]]:
+    """Return the SealedSecrets, ExternalSecrets and Certificates that make each Secret."""
     makers = defaultdict[Key, list[Key]](list)
     for source in seen(facts.sealed_secrets, facts.external_secrets):
         makers["Secret", source.namespace, source.target].append((source.kind, source.namespace, source.name))
@@ -90,49 +91,47 @@ def _index_makers(facts: FactSet) -> Mapping[Key, list[Key]]:
 
 
 def _list_entries(scope: Scope) -> Iterator[_Entry]:
-    makers = _index_makers(scope.facts)
+    makers = index_makers(scope.facts)
     used = index_uses(scope)
     made = [key for key in (*makers, *scope.files) if key[0] in ("Secret", "ConfigMap") and key[2]]
-    for_backups = defaultdict[Key, dict[Key, Line]](dict)
+    for_stores = defaultdict[Key, dict[Key, Line]](dict)
     for owner, store in list_stores(scope.facts):
         line = Line((Term(owner.kind), owner.name), mark("{0} {1}, for backups"), audience="private")
         for secret in store.secrets:
-            for_backups["Secret", owner.namespace, secret][owner.kind, owner.namespace, owner.name] = line
-    for key in dict.fromkeys((*used, *made, *for_backups)):
+            for_stores["Secret", owner.namespace, secret][owner.kind, owner.namespace, owner.name] = line
+    secret_stores = seen(scope.facts.secret_stores, scope.facts.cluster_secret_stores)
+    for user, login in list_store_logins(scope.facts, secret_stores):
+        for_stores[login][user] = Line((Term(user[0]), user[2]), mark("{0} {1}, to sign in"), audience="private")
+    for key in dict.fromkeys((*used, *made, *for_stores)):
         uses = used.get(key, [])
         # Without a known user, it may be a hidden application's.
         subject = (
             describe_used(scope, key, uses)
             if uses
-            else scope.describe(key, (*makers[key], *for_backups[key]), "private")
+            else scope.describe(key, (*makers[key], *for_stores[key]), "private")
         )
         for maker in makers[key]:
             subject = subject._replace(file=scope.files.get(maker, subject.file))
         lines = dict.fromkeys(_describe_use(scope, user, use) for user, use in uses)
-        yield _Entry(subject, key[0], makers[key], (*lines, *for_backups[key].values()), key in scope.hashed)
+        yield _Entry(subject, key[0], makers[key], (*lines, *for_stores[key].values()), key in scope.hashed)
 
 
-def list_kept_by(keeper: str, facts: FactSet) -> Iterator[str]:
-    """Yield the SealedSecrets for `sealed-secrets`, and the stores for `external-secrets`."""
-    for scope in list_scopes(facts):
-        if keeper == "sealed-secrets":
-            yield from (f"{each.namespace}/{each.name}" for each in seen(scope.facts.sealed_secrets))
-        elif keeper == "external-secrets":
-            stores = (each.store for each in seen(scope.facts.external_secrets))
-            yield from (store for store in stores if isinstance(store, str) and store)
+def locate_store(source: SecretSource) -> Key | None:
+    """Return the store that an ExternalSecret names."""
+    if not isinstance(source.store, str) or not source.store:
+        return None
+    kind, _, name = source.store.partition("/")
+    return kind, "" if kind == "ClusterSecretStore" else source.namespace, name
 
 
-def list_unmade(facts: FactSet) -> Iterator[str]:
-    """Yield the Secrets in use that no SealedSecret, ExternalSecret or Certificate makes, those of backups first."""
-    if find_gap(facts.sealed_secrets, facts.external_secrets, tolerate={"not-configured"}):
-        return
-    for scope in list_scopes(facts):
-        made = {*_index_makers(scope.facts), *scope.files}
-        stores = list_stores(scope.facts)
-        logins = [("Secret", owner.namespace, secret) for owner, store in stores for secret in store.secrets]
-        for key in (*logins, *sorted(index_uses(scope))):
-            if key[0] == "Secret" and key not in made:
-                yield "/".join(key[1:])
+def list_store_logins(facts: FactSet, stores: Iterable[SecretStore]) -> Iterator[tuple[Key, Key]]:
+    """Yield each store with each Secret that it signs in with. One without a namespace is in that of each user."""
+    for store in stores:
+        key = (store.kind, store.namespace, store.name)
+        for namespace, name in store.logins:
+            users = () if namespace else seen(facts.external_secrets)
+            namespaces = {user.namespace for user in users if locate_store(user) == key} or {namespace}
+            yield from ((key, ("Secret", each, name)) for each in sorted(namespaces))
 
 
 def describe_used(scope: Scope, key: Key, uses: Iterable[tuple[Key, ConfigUse]]) -> Subject:

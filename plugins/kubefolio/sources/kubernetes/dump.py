@@ -24,6 +24,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.integrations import Kind
+from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.kubernetes.dump_contents import Contents, Part
 from kubefolio.sources.kubernetes.dump_files import list_files, open_dump
 from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
@@ -33,12 +34,6 @@ from kubefolio.sources.kubernetes.objects import Listing
 
 NO_VERSION = Missing(mark("the dump lacks the output of kubectl version"), "not-dumped")
 SOME_NAMESPACES = Missing(mark("the dump has only some namespaces"), "not-dumped")
-CUSTOM_KUBERNETES_GROUPS = (
-    "gateway.networking.k8s.io",
-    "snapshot.storage.k8s.io",
-    "externaldns.k8s.io",
-    "policy.networking.k8s.io",
-)
 _IN_EVERY_CLUSTER = frozenset({"default", "kube-system", "kube-public", "kube-node-lease"})
 
 
@@ -161,7 +156,9 @@ class _Dump:
             return False
         if all(group.endswith(".openshift.io") for group in kind.groups):  # OpenShift has an API server of its own
             return not any(name.endswith(".openshift.io") for name in self._definitions)
-        return all(_is_custom(group) and f"{kind.resource}.{group}" not in self._definitions for group in kind.groups)
+        return all(
+            is_custom_group(group) and f"{kind.resource}.{group}" not in self._definitions for group in kind.groups
+        )
 
 
 def _join(kind: Kind, parts: Sequence[Part]) -> Listing:
@@ -170,7 +167,3 @@ def _join(kind: Kind, parts: Sequence[Part]) -> Listing:
     for key in sorted(objects):
         joined.add_parsed(objects[key])
     return joined
-
-
-def _is_custom(group: str) -> bool:
-    return group in CUSTOM_KUBERNETES_GROUPS or ("." in group and not group.endswith(".k8s.io"))

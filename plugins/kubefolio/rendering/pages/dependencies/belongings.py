@@ -1,6 +1,7 @@
 """What a rebuild needs before Git can do the rest. Only the private site names each thing."""
 
 from collections.abc import Iterable, Iterator
+from itertools import starmap
 
 from markupsafe import Markup
 
@@ -10,6 +11,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.data.backups import list_stores
 from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
 from kubefolio.model.dependencies.edges import software_id
+from kubefolio.model.dependencies.prerequisites import list_by_hand, list_early_kinds
 from kubefolio.model.dependencies.rebuild import (
     SecretKeeper,
     Stage,
@@ -18,7 +20,8 @@ from kubefolio.model.dependencies.rebuild import (
     list_secret_keepers,
 )
 from kubefolio.model.dependencies.roles import CONTROLLERS
-from kubefolio.model.reference.secrets import list_kept_by, list_unmade
+from kubefolio.model.dependencies.secret_supply import StoreAccess, list_supplies
+from kubefolio.model.ownership import Key
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_chart, join_known
@@ -28,6 +31,14 @@ _SECRET_KEYS: dict[SecretKeeper, str] = {
     "sealed-secrets": mark("The key of Sealed Secrets"),
     "sops": mark("The key of SOPS"),
     "external-secrets": mark("Access to the stores of External Secrets"),
+}
+_PURPOSES = {
+    "decryption": mark("for SOPS"),
+    "source": mark("for a source of Flux"),
+    "server": mark("for a secret server"),
+    "renderer": mark("for Argo CD"),
+    "store": mark("for a secret store"),
+    "backup": mark("for backups"),
 }
 
 
@@ -40,24 +51,64 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
             names[_MAX_NAMED:] = [tr("and {count} more", count=len(names) - _MAX_NAMED)]
         return encode(what) + ": " + Markup(", ").join(map(encode, names)) if names else what  # one text would be cut
 
-    if world.site.is_private and (foundation := list(_name_foundation(world, first))):
-        yield name(tr("To install first, unless the cluster comes with it"), foundation)
+    if world.site.is_private:
+        if endpoints := [version.endpoint for version in seen(world.facts.version) if version.endpoint]:
+            yield name(tr("The API server's endpoint"), endpoints)
+        if first.is_foundation and (kinds := list_early_kinds(world.facts, first.applications)):
+            yield name(tr("CRDs that may have to be applied first, because the next step uses them"), kinds)
+        if foundation := list(_name_foundation(world, first)):
+            yield name(tr("To install first, unless the cluster comes with it"), foundation)
     if any(application.gitops or application.declared for application in world.application_pages):
         yield name(tr("Access to the Git repository"), _name_roots(world))
-    if world.site.shows_audit:  # these are protections
-        for keeper in list_secret_keepers(world.facts):
-            kept = list(list_kept_by(keeper, world.facts)) if world.site.is_private else []
-            if keeper == "sealed-secrets" and kept:
-                yield name(tr("The key of Sealed Secrets. Without it, seal these again"), kept)
-            else:
-                yield name(tr(_SECRET_KEYS[keeper]), kept)
+    if world.site.is_private:
+        yield from starmap(name, _list_keys(world))
+    elif world.site.shows_audit:  # these are protections
+        yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
     if tools := _list_backup_tools(world):
         yield name(tr("Access to the backups of {tools}", tools=", ".join(tools)), _name_stores(world))
-    unmade = list(list_unmade(world.facts)) if world.site.is_private else []
-    if unmade:
-        yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), unmade)
+    if by_hand := list_by_hand(world.facts) if world.site.is_private else []:
+        names = (f"{_qualify(secret.key)} ({tr(_PURPOSES[secret.purpose])})" for secret in by_hand)
+        yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), names)
+        yield tr("Any other Secret that was created by hand")
     else:
         yield tr("Any Secret that was created by hand")
+
+
+def _list_keys(world: World) -> Iterator[tuple[str, list[str]]]:
+    """Yield a title for each secret tool in use, with the objects that it's about."""
+    keepers = set(list_secret_keepers(world.facts))
+    sealed: list[str] = []
+    homes: set[str] = set()
+    keys: list[str] = []
+    stores: list[str] = []
+    for supply in list_supplies(world.facts):
+        sealed += map(_qualify, supply.list_sealed())
+        homes.update(controller.namespace for controller in supply.find_running("sealed-secrets"))
+        keys += [f"Secret {_qualify(each.key)}" for each in supply.start_secrets if each.purpose == "decryption"]
+        stores += map(_describe_access, supply.list_access())
+    if sealed and len(homes) == 1 and (home := homes.pop()):
+        title = tr("The key of Sealed Secrets, in the namespace {name}. Without it, seal these again", name=home)
+        yield title, sealed
+    elif sealed:
+        yield tr("The key of Sealed Secrets. Without it, seal these again"), sealed
+    elif "sealed-secrets" in keepers:
+        yield tr(_SECRET_KEYS["sealed-secrets"]), []
+    if keys or "sops" in keepers:
+        yield tr(_SECRET_KEYS["sops"]), keys
+    if stores or "external-secrets" in keepers:
+        yield tr(_SECRET_KEYS["external-secrets"]), stores
+
+
+def _describe_access(store: StoreAccess) -> str:
+    logins = (f"Secret {_qualify(login.key)}" for login in store.logins)
+    details = join_known(*store.hosts, *logins) if store.is_read else tr("its login is not known")
+    name = f"{store.key[0]} {_qualify(store.key)}"
+    return f"{name} ({details})" if details else name
+
+
+def _qualify(key: Key) -> str:
+    _, namespace, name = key
+    return f"{namespace}/{name}" if namespace else name
 
 
 def _name_foundation(world: World, first: Stage) -> Iterator[str]:

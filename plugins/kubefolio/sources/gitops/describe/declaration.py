@@ -36,6 +36,7 @@ from kubefolio.sources.gitops.describe.mentions import (
 )
 from kubefolio.sources.gitops.describe.offers import list_offers
 from kubefolio.sources.gitops.describe.rendered import read_rendered
+from kubefolio.sources.gitops.describe.start_secrets import list_chart_secrets, list_flux_secrets
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import Plain, is_object
@@ -88,8 +89,10 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     home = network.Place(obj.name, application.runs_in or application.namespace)
     referenced = take_assured(list_referenced(uses, delivery.list_visible(node.unit or obj)))
     copied = take_assured(list_copied(node.build, home, delivery.deployed))
+    start_secrets = (*list_flux_secrets(obj, delivery), *list_chart_secrets(node.build, home))
     return msgspec.structs.replace(
         application,
+        details=tuple(msgspec.structs.replace(each, start_secrets=start_secrets) for each in application.details),
         mentions=(*application.mentions, *referenced, *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
         parent=Untrusted(node.parent),

@@ -1,6 +1,7 @@
 """Parse an application's rendered manifests as a cluster's objects are parsed, for the reference lists."""
 
 from collections import defaultdict
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -10,8 +11,9 @@ from msgspec.structs import replace
 from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, Rendered
+from kubefolio.facts.security import SecretStore
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.facts.values import mapping, text
+from kubefolio.facts.values import mapping, mappings, text
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
@@ -44,12 +46,25 @@ def read_rendered(build: Build, place: Place) -> Rendered:
             claims = _list_created_claims(obj, place)
             facts["volume_claims"] += claims
             files += [(text("PersistentVolumeClaim"), claim.namespace, claim.name, text(obj.file)) for claim in claims]
+    for obj, namespace in _list_embedded_stores(build, place):
+        kind = _KINDS[obj.group, obj.kind]
+        facts[kind.field].append(_parse(kind, obj, namespace, is_autoscaled=False))
     manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
     facts["schedules"] = [schedule for tool in _WITH_SCHEDULES for schedule in tool.declare_schedules(manifests)]
     unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # remote bases of CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})
+
+
+def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+    """Yield each secret store in the `extraObjects` of a chart that wasn't rendered, with its namespace."""
+    for chart in build.unrendered:
+        for body in mappings(chart.values.get("extraObjects")):
+            obj = Obj(body, chart.file, 0)
+            kind = _KINDS.get((obj.group, obj.kind))
+            if kind and kind.fact is SecretStore:
+                yield obj, place.of_chart(chart).of(obj).namespace
 
 
 def _name_autoscaled(objects: list[Obj]) -> set[str]:

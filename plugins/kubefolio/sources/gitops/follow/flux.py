@@ -370,7 +370,8 @@ def instance_as_kustomization(obj: Obj) -> Obj:
     sync = mapping(obj.spec.get("sync"))
     name = string(sync.get("name")) or obj.namespace or "flux-system"
     source = {"kind": string(sync.get("kind")) or "GitRepository", "name": name}
-    spec = {"path": sync.get("path"), "sourceRef": source}
+    # No file has the source that the operator creates, so its Secret is kept here.
+    spec = {"path": sync.get("path"), "sourceRef": source, "pullSecret": sync.get("pullSecret")}
     metadata = {"name": name, "namespace": obj.namespace}
     return obj.with_body(
         {"apiVersion": f"{FLUX_KUSTOMIZE}/v1", "kind": "Kustomization", "metadata": metadata, "spec": spec}

@@ -23,7 +23,7 @@ _VARIABLE = re.compile(r"\$\{[^{}]*\}|\{\{[^{}]*\}\}")
 
 def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
     """Return the root Kustomizations that Flux Operator creates. No file has them, so `file` is the synced folder."""
-    folders: set[str] = set()
+    pull_secrets: dict[str, str] = {}
     for file, sync in list(_list_syncs(repo)):
         path = string(sync.get("path"))
         matching = _find_folders(repo, sync, path)
@@ -32,10 +32,12 @@ def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
                 matching += _find_folders(repo, sync, filled)
             if not matching:
                 repo.problem(file, 0, "undecidable", NO_SYNC_PATH)
-        folders.update(matching)
+        for folder in matching:
+            pull_secrets[folder] = pull_secrets.get(folder) or string(sync.get("pullSecret"))
     kustomizations = []
-    for folder in sorted(folders):
-        instance = {"metadata": {"namespace": BOOTSTRAPPED}, "spec": {"sync": {"path": folder}}}
+    for folder, pull_secret in sorted(pull_secrets.items()):
+        sync = {"path": folder, "pullSecret": pull_secret}
+        instance = {"metadata": {"namespace": BOOTSTRAPPED}, "spec": {"sync": sync}}
         kustomizations.append(instance_as_kustomization(Obj(instance, folder, 0)))
     return kustomizations
 
