@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from benchmarks.facts import NOW
-from tests.model.backup_objects import CNPG, shop, volume
+from tests.model.backup_objects import CNPG, KOPIUR, shop, volume
 from tests.model.manifests import thing
 
 KEPT_DAYS = 7
@@ -34,10 +34,11 @@ def _upload(backup, namespace, phase):
 class Life:
     """Nightly runs, the last one first: good, failed, skipped, or failed in part, for `others` or for `this` volume."""
 
-    def __init__(self, tool, runs, *, is_unreachable=False, restored=None):
+    def __init__(self, tool, runs, *, is_unreachable=False, restored=None, cron=None):
         """`restored` is the night before which the volume was restored, under a new PVC."""
         self.tool = tool
         self.runs = runs
+        self.cron = cron or {"CloudNativePG": "0 0 3 * * *", "kopiur": "H 3 * * *"}.get(tool, "0 3 * * *")
         self.is_unreachable = is_unreachable and tool in ("Velero", "Longhorn")  # the others only report failed runs
         self.restored = restored
         self.copies = [night for night, run in enumerate(runs) if run in ("good", "others")]
@@ -54,6 +55,7 @@ class Life:
         claim, persistent = volume("driver.longhorn.io" if self.tool == "Longhorn" else "nfs.csi.k8s.io")
         born = _stamp(99 if self.restored is None else self.restored + 0.5)
         claim["metadata"]["creationTimestamp"] = born
+        claim["spec"]["accessModes"] = ["ReadWriteOnce"]
         handle = "orders-1" if self.restored is None else "orders-restored"
         persistent["spec"]["csi"]["volumeHandle"] = handle
         own = {
@@ -61,6 +63,8 @@ class Life:
             "Longhorn": self._list_longhorn(handle),
             "CloudNativePG": self._list_cnpg(born),
             "VolSync": self._list_volsync(),
+            "kopiur": self._list_kopiur(),
+            "K8up": self._list_k8up(),
         }
         return [*shop(), claim, persistent, *own[self.tool]]
 
@@ -69,7 +73,7 @@ class Life:
         location = {"provider": "aws", "objectStorage": {"bucket": "attic"}, "credential": {"name": "attic-login"}}
         phase = "Unavailable" if self.is_unreachable else "Available"
         yield thing(_VELERO, "BackupStorageLocation", "velero/main", location, status={"phase": phase})
-        yield thing(_VELERO, "Schedule", "velero/nightly", {"schedule": "0 3 * * *", "template": spec})
+        yield thing(_VELERO, "Schedule", "velero/nightly", {"schedule": self.cron, "template": spec})
         for night, run in enumerate(self.runs):
             name = f"{night:08x}"
             phase = {"good": "Completed", "skipped": "Completed", "failed": "Failed"}.get(run, "PartiallyFailed")
@@ -87,7 +91,7 @@ class Life:
         yield thing(
             _LONGHORN, "BackupTarget", "longhorn/default", target, status={"available": not self.is_unreachable}
         )
-        job = {"task": "backup", "cron": "0 3 * * *", "groups": ["default"]}
+        job = {"task": "backup", "cron": self.cron, "groups": ["default"]}
         yield thing(_LONGHORN, "RecurringJob", "longhorn/nightly", job)
         for name, night in ({"orders-1": 50} | {handle: self.newest}).items():  # the old volume still names the PVC
             status = {"kubernetesStatus": {"namespace": "shop", "pvcName": "orders-1"}}
@@ -99,7 +103,7 @@ class Life:
         left_over = {"lastSuccessfulBackup": _stamp(50)} if self.copies else {}  # of the built-in Barman
         yield thing(CNPG, "Cluster", "shop/orders", {"plugins": [plugin]}, status=left_over, creationTimestamp=born)
         spec = {"cluster": {"name": "orders"}, "method": "plugin"}
-        yield thing(CNPG, "ScheduledBackup", "shop/nightly", spec | {"schedule": "0 0 3 * * *"})
+        yield thing(CNPG, "ScheduledBackup", "shop/nightly", spec | {"schedule": self.cron})
         window = {
             "firstRecoverabilityPoint": _stamp(max(self.copies, default=None)),
             "lastSuccessfulBackupTime": _stamp(self.newest),
@@ -115,10 +119,29 @@ class Life:
                 yield thing(CNPG, "Backup", f"shop/{night:08x}", spec, status=status, creationTimestamp=_stamp(night))
 
     def _list_volsync(self):
-        spec = {"sourcePVC": "orders-1", "trigger": {"schedule": "0 3 * * *"}, "restic": {"repository": "attic-login"}}
+        spec = {"sourcePVC": "orders-1", "trigger": {"schedule": self.cron}, "restic": {"repository": "attic-login"}}
         status = {"lastSyncTime": _stamp(self.newest)}
         if self.has_failed_since:
             status |= {"lastSyncStartTime": _stamp(self._failed), "latestMoverStatus": {"result": "Failed"}}
         elif self.copies:
             status["latestMoverStatus"] = {"result": "Successful", "logs": f"snapshot {self.newest:08x} saved"}
         yield thing("volsync.backube/v1alpha1", "ReplicationSource", "shop/orders", spec, status=status)
+
+    def _list_kopiur(self):
+        login = {"name": "attic-login", "namespace": "kopiur"}
+        spec = {"backend": {"s3": {"bucket": "attic"}}, "encryption": {"passwordSecretRef": login}}
+        yield thing(KOPIUR, "ClusterRepository", "/main", spec)
+        spec = {"repository": {"kind": "ClusterRepository", "name": "main"}, "sources": [{"pvc": {"name": "orders-1"}}]}
+        yield thing(
+            KOPIUR, "SnapshotPolicy", "shop/orders", spec, status={"lastSuccessfulSnapshot": _stamp(self.newest)}
+        )
+        spec = {"policyRef": {"name": "orders"}, "schedule": {"cron": self.cron}}
+        yield thing(KOPIUR, "SnapshotSchedule", "shop/nightly", spec)
+
+    def _list_k8up(self):
+        s3 = {"endpoint": "https://s3.amazonaws.com", "bucket": "attic"}
+        backend = {"s3": s3, "repoPasswordSecretRef": {"name": "attic-login", "key": "password"}}
+        yield thing("k8up.io/v1", "Schedule", "shop/nightly", {"backend": backend, "backup": {"schedule": self.cron}})
+        for night in self.copies:
+            spec = {"date": _stamp(night), "paths": ["/data/orders-1"], "repository": f"s3:{s3['endpoint']}/attic"}
+            yield thing("k8up.io/v1", "Snapshot", f"shop/{night:08x}", spec)

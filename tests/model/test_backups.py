@@ -59,8 +59,8 @@ def test_aliases_change_no_verdict(case):
 
 
 @pytest.mark.parametrize("tool", [kopiur, k8up])
-@pytest.mark.parametrize(("age_days", "state"), [(1, "works"), (35, "works"), (100, "partly")])
-def test_without_a_known_schedule_an_old_backup_verifies_nothing(tool, age_days, state):
+@pytest.mark.parametrize(("age_days", "state"), [(1, "works"), (4, "partly")])
+def test_without_a_schedule_an_old_backup_verifies_nothing(tool, age_days, state):
     now = datetime.fromisoformat(NIGHT) + timedelta(days=age_days)
     facts = read_objects(volume() + tool("nas"), now)
     storage = Storage(facts)

@@ -2,7 +2,8 @@
 
 import pytest
 
-from kubefolio.model.reference.cron import split_zone, word_cron
+from kubefolio.integrations.shared.cron import split_zone
+from kubefolio.model.reference.cron import word_cron
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.reference.wording import word_line
 
@@ -34,9 +35,9 @@ def test_a_plain_schedule_has_words(schedule, words):
 @pytest.mark.parametrize(
     "schedule",
     [
-        *("*/45 * * * *", "0 */5 * * *", "0 8 */80 * *", "*/0 * * * *", "* 3 * * *", "*/5 */2 * * *"),
+        *("*/45 * * * *", "0 */5 * * *", "0 8 */20 * *", "*/0 * * * *", "* 3 * * *", "*/5 */2 * * *"),
         *("0 0 1 * 1", "0 0 31 * *", "0 0 30 2 *", "0 0 * * 7", "60 3 * * *", "0 24 * * *", "0 0 3 * * *"),
-        *("@every 90m", "${SCHEDULE}", "² 3 * * *", ""),
+        *("@every 90s", "${SCHEDULE}", "² 3 * * *", ""),
     ],
 )
 def test_uneven_ambiguous_and_invalid_schedules_have_none(schedule):

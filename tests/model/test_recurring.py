@@ -106,10 +106,10 @@ def run(**status):
         ("*/15 * * * *", 100, 2 * HOUR),
         ("@hourly", 3 * HOUR, 5 * HOUR),
         ("0 */6 * * *", 18 * HOUR, DAY),
-        ("*/5 9-17 * * *", 2 * DAY, 4 * DAY),
+        ("*/5 9-17 * * *", 16 * HOUR, DAY),
         ("CRON_TZ=UTC 0 3 * * *", 2 * DAY, 4 * DAY),
         ("0 3 * * mon-fri", 4 * DAY, 22 * DAY),
-        ("0 0 31 * *", 62 * DAY, 100 * DAY),
+        ("0 0 31 * *", 180 * DAY, 185 * DAY),
     ],
 )
 def test_a_cron_job_is_overdue_after_several_schedules(schedule, in_time, too_long):

@@ -15,6 +15,7 @@ from kubefolio.integrations import KINDS, Kind
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.sources.kubernetes.lists import Lister
 from kubefolio.sources.kubernetes.rbac import NAME, build_rules, render_rbac
+from tests.engines.sites import SmallSite
 from tests.real.reading import Look, look
 from tests.real.servers import faults
 from tests.real.servers.faults import Answer, Wire
@@ -109,6 +110,19 @@ def test_a_missing_permission_affects_one_resource_only(apiserver: ApiServer) ->
     assert seen.causes.keys() - forbidden == NOT_READ
     assert seen.missing("projects").missing == "the service account may not list appprojects (argoproj.io)"
     assert 403 in {event["responseStatus"]["code"] for event in events_of(apiserver, "fewer")}
+
+
+def test_a_role_from_before_the_schedules_of_kopiur_and_k8up_still_builds(apiserver: ApiServer, tmp_path: Path) -> None:
+    rules = build_rules()
+    for rule in rules:
+        if rule["apiGroups"] in (["k8up.io"], ["kopiur.home-operations.com"]):
+            rule["resources"] = [name for name in rule["resources"] if not name.endswith("schedules")]
+    documents = list(yaml.safe_load_all(render_rbac(NAMESPACE).replace(f"name: {NAME}\n", "name: released\n")))
+    next(each for each in documents if each["kind"] == "ClusterRole")["rules"] = rules
+    apiserver.kubectl("apply", "--filename=-", stdin=yaml.safe_dump_all(documents))
+    site = SmallSite(tmp_path)
+    site.configure(sources={"kubernetes": {"kubeconfig": str(apiserver.kubeconfig_for(f"{NAMESPACE}/released"))}})
+    assert "may not list" in site.succeed("build", "--strict")
 
 
 # The only API group that the bare server lacks: node and pod metrics.

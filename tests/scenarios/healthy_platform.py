@@ -11,8 +11,10 @@ from kubefolio.facts.backups import (
     ObjectStore,
     RecoveryWindow,
     ResticRun,
+    ResticSchedule,
     ResticSnapshot,
     SnapshotPolicy,
+    SnapshotSchedule,
 )
 from kubefolio.facts.base import Reading
 from kubefolio.facts.network import GatewayClass, Monitor
@@ -157,6 +159,8 @@ def _more_storage() -> dict[str, Reading[Any]]:
         "kopiur_policies": found(SnapshotPolicy(db, data, ((db, data),), False, ((db, db),), None)),
         "kopiur_repositories": found(BackupRepository(db, db, "cluster")),
         "kopiur_cluster_repositories": found(BackupRepository(U(""), U("default"), "outside")),
+        "kopiur_schedules": found(SnapshotSchedule(db, data, U("H * * * *"), data)),
+        "k8up_schedules": found(ResticSchedule(db, db, U("@daily-random"), "unknown")),
         "k8up_backups": found(ResticRun(db, db, None, False)),
         "k8up_snapshots": found(ResticSnapshot(db, db, (data,), None, "unknown")),
         "ceph_clusters": found(CephCluster(rook, rook, U("HEALTH_OK"), False, 900 * GIB, 90 * GIB)),

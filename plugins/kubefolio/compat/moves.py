@@ -252,6 +252,12 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "integrations.shared.schedules": {
+        "compat.schedules": "read_counts",
+    },
+    "model.reference.cron": {
+        "integrations.shared.cron": "split_zone",
+    },
     "scaffold.pipelines": {
         "compat.unused": "needs_history",
     },

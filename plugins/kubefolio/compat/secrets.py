@@ -27,7 +27,7 @@ def list_unmade(facts: FactSet) -> Iterator[str]:
     for scope in list_scopes(facts):
         made = {*index_makers(scope.facts), *scope.files}
         stores = list_stores(scope.facts)
-        logins = [("Secret", owner.namespace, secret) for owner, store in stores for secret in store.secrets]
+        logins = [("Secret", *secret) for owner, store in stores for secret in store.locate_secrets(owner.namespace)]
         for key in (*logins, *sorted(index_uses(scope))):
             if key[0] == "Secret" and key not in made:
                 yield "/".join(key[1:])

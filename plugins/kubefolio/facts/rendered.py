@@ -3,7 +3,14 @@
 import msgspec
 
 from kubefolio.facts import security, storage
-from kubefolio.facts.backups import DeclaredSchedule, ObjectStore
+from kubefolio.facts.backups import (
+    BackupRepository,
+    DeclaredSchedule,
+    ObjectStore,
+    ResticSchedule,
+    SnapshotPolicy,
+    SnapshotSchedule,
+)
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.details import StartSecret
 from kubefolio.facts.editions import Private, Public
@@ -49,6 +56,13 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     cluster_secret_stores: Private[tuple[security.SecretStore, ...]] = ()
     start_secrets: Private[tuple[StartSecret, ...]] = ()
     """Those that its Flux object and its charts' values name."""
+    backup_locations: Private[tuple[storage.BackupLocation, ...]] = ()
+    longhorn_backup_targets: Private[tuple[storage.LonghornBackupTarget, ...]] = ()
+    kopiur_policies: Private[tuple[SnapshotPolicy, ...]] = ()
+    kopiur_schedules: Private[tuple[SnapshotSchedule, ...]] = ()
+    kopiur_repositories: Private[tuple[BackupRepository, ...]] = ()
+    kopiur_cluster_repositories: Private[tuple[BackupRepository, ...]] = ()
+    k8up_schedules: Private[tuple[ResticSchedule, ...]] = ()
 
 
 _OWN_FIELDS = ("files", "unrendered", "hashed", "schedules", "start_secrets")

@@ -95,7 +95,7 @@ def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
             source=Reference.to("ScheduledBackup", schedule),
             cron=schedule.cron,
             task="CloudNativePG backup",
-            has_seconds=True,
+            dialect=backups.DIALECT,
             is_paused=schedule.suspended,
             retention=_find_retention(facts, schedule, database) if database else (),
             last_success=latest.get((schedule.namespace, schedule.name)),
@@ -133,6 +133,30 @@ def _list_chart_objects(release: Release) -> Iterator[Body]:
     yield head | {"kind": "Cluster", "spec": spec}
 
 
+def _list_chart_stores(release: Release) -> Iterator[Body]:
+    """Yield the Cluster that the chart `cluster` makes, with only the place and the Secret of its backups."""
+    if release.read("backups.enabled") != "true":
+        return
+    provider = release.read("backups.provider") or "s3"
+    bucket = release.read(f"backups.{provider}.bucket")
+    scheme = "gs" if provider == "google" else provider
+    in_bucket = f"{scheme}://{bucket}{release.read(f'backups.{provider}.path') or '/'}" if bucket else ""
+    secret = release.read("backups.secret.name") or f"{release.full_name}-backup-{provider}-creds"
+    has_role = release.read("backups.s3.inheritFromIAMRole") == "true"
+    barman = {
+        "destinationPath": release.read("backups.destinationPath") or in_bucket,
+        "endpointURL": release.read("backups.endpointURL"),
+        "s3Credentials": {} if has_role else {"accessKeyId": {"name": secret}},  # only the Secret's name is read
+    }
+    metadata = {"name": release.full_name, "namespace": release.read("namespaceOverride")}
+    yield {
+        "apiVersion": CNPG,
+        "kind": "Cluster",
+        "metadata": metadata,
+        "spec": {"backup": {"barmanObjectStore": barman}},
+    }
+
+
 INTEGRATION = Integration(
     name="CloudNativePG",
     understood=(
@@ -166,9 +190,11 @@ INTEGRATION = Integration(
     schedule_fields=("database_backups", "database_backup_runs", "databases", "object_stores"),
     list_schedules=_list_schedules,
     backup_fields={"databases": mark("CloudNativePG's clusters")},
+    audit_fields=("database_backups", "database_backup_runs", "object_stores"),
+    list_stores=backups.list_stores,
     list_backups=backups.list_backups,
     list_backup_runs=backups.list_backup_runs,
     declare_backups=backups.declare_backups,
     list_traits=backups.list_traits,
-    charts=(KnownChart(name="cluster", list_objects=_list_chart_objects),),
+    charts=(KnownChart(name="cluster", list_objects=_list_chart_objects, list_backup_stores=_list_chart_stores),),
 )

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
+from itertools import takewhile
 from typing import NamedTuple
 
 import msgspec
@@ -28,11 +29,22 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Database, VolumeClaim
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, label, moment, parse_moment
+from kubefolio.integrations.shared.cron import Dialect
 from kubefolio.integrations.shared.decode import Text, Wire, convert
-from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, locate_snapshot, read_store
+from kubefolio.integrations.shared.destinations import (
+    add_logins,
+    agree_on,
+    locate_address,
+    locate_snapshot,
+    mask_credentials,
+    read_store,
+)
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Manifest, Reference
+from kubefolio.integrations.shared.schedules import select_crons
 
 TOOL = "CloudNativePG"
+DIALECT = Dialect(has_seconds=True, has_zone_prefix=False)
+"""That of robfig/cron 1."""
 CLAIM = re.compile(r"(?P<database>.+)-\d+(-wal|-tbs-.+)?")
 """The claims of an instance: its data, its WAL and its tablespaces."""
 _OLDER = Missing("its last backup is older than the database", "undecidable")
@@ -65,6 +77,8 @@ class _SecretKeyWire(Wire):
 class _S3Wire(Wire):
     access_key_id: _SecretKeyWire | None = None
     secret_access_key: _SecretKeyWire | None = None
+    session_token: _SecretKeyWire | None = None
+    region: _SecretKeyWire | None = None
 
 
 class _AzureWire(Wire):
@@ -85,6 +99,7 @@ class BarmanWire(Wire):
     s3_credentials: _S3Wire | None = None
     azure_credentials: _AzureWire | None = None
     google_credentials: _GoogleWire | None = None
+    endpoint_ca: _SecretKeyWire | None = msgspec.field(name="endpointCA", default=None)
 
 
 class WindowWire(Wire):
@@ -133,8 +148,15 @@ def _read_barman(barman: BarmanWire | None, cluster: str | None = "") -> Store |
     if barman is None:
         return None
     credentials = barman.s3_credentials or barman.azure_credentials or barman.google_credentials or _S3Wire()
-    secrets = (key.name for key in msgspec.structs.astuple(credentials) if key)
-    return add_logins(read_store(barman.destination_path, barman.endpoint_url, barman.server_name or cluster), secrets)
+    secrets = (key.name for key in (*msgspec.structs.astuple(credentials), barman.endpoint_ca) if key)
+    return add_logins(
+        _read_folder(barman.destination_path, barman.endpoint_url, barman.server_name or cluster), secrets
+    )
+
+
+def _read_folder(path: str | None, endpoint: str | None, server: str | None) -> Store | None:
+    store = read_store(path, endpoint)
+    return _add_server(store, server or "") if store else None
 
 
 def _read_windows(windows: dict[str, WindowWire] | None) -> tuple[RecoveryWindow, ...]:
@@ -209,7 +231,7 @@ KINDS = (
         method="spec.method",
         schedule=label("cnpg.io/scheduled-backup"),
         completed_at=moment("status.stoppedAt"),
-        store=convert(read_store, "status.destinationPath", "status.endpointURL", "status.serverName"),
+        store=convert(_read_folder, "status.destinationPath", "status.endpointURL", "status.serverName"),
     ),
     Kind(
         "object_stores",
@@ -317,7 +339,19 @@ class _History:
 
 
 def _add_server(store: Store, server: str) -> Store:
-    return msgspec.structs.replace(store, address=f"{store.address.rstrip('/')}/{server}")
+    return msgspec.structs.replace(store, server=mask_credentials(server))
+
+
+def list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
+    """Yield each Cluster with the built-in Barman, and each ObjectStore: once for each Cluster that archives to it."""
+    servers = defaultdict[tuple[str, str], list[str]](list)
+    for database in seen(facts.databases):
+        yield Reference.to("Cluster", database), database.store
+        servers[database.namespace, str(database.object_store)].append(str(database.server or database.name))
+    for object_store in seen(facts.object_stores):
+        if object_store.store:
+            for server in servers[object_store.namespace, object_store.name] or [""]:
+                yield Reference.to("ObjectStore", object_store), _add_server(object_store.store, server)
 
 
 def _read_status(database: Database, destination: Destination) -> Iterator[_Attempt]:
@@ -420,6 +454,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 is_snapshot=is_snapshot,
                 crons=snapshot_crons if is_snapshot else archive_crons,
                 recoverable_since=first_point if is_kept_with_wal else None,
+                dialect=DIALECT,
             )
             # A Cluster that was created again under the same name may have other data.
             predates_cluster = database.created_at and attempt.at < database.created_at
@@ -431,7 +466,8 @@ def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tu
         return None
     schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
     own = (each for each in schedules if each.database == database.name)
-    return tuple(each.cron for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots)
+    alike = (each for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots)
+    return select_crons((each.cron, each.suspended) for each in alike)
 
 
 def _find_archive_start(database: Database) -> datetime | None:
@@ -456,9 +492,10 @@ def list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
     """Yield the last backup of a database and its WAL archiving for each of its claims, if they failed."""
     history = _History(facts)
     for claim, database in _list_claims(facts):
-        last = max(history.of(database), key=lambda attempt: attempt.at, default=None)
-        if last and last.destination is None:
-            yield BackupRun.failed(TOOL, last.at, (claim.namespace, claim.name))
+        newest_first = sorted(history.of(database), key=lambda attempt: attempt.at, reverse=True)
+        if failures := list(takewhile(lambda attempt: attempt.destination is None, newest_first)):
+            last = BackupRun.failed(TOOL, failures[0].at, (claim.namespace, claim.name))
+            yield replace(last, failing_since=failures[-1].at)
         archiving = database.wal_archiving
         if archiving and not archiving.works and archiving.since:
             yield replace(BackupRun.failed(TOOL, archiving.since, (claim.namespace, claim.name)), is_archiving=True)

@@ -1,18 +1,23 @@
 """K8up: backups of a namespace's volumes with restic."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from datetime import timedelta
+
+import msgspec
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import CopyMethod, DeclaredBackup, DeclaredSchedule, Destination, Trait
+from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticSchedule, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment
-from kubefolio.integrations.shared.decode import Text, convert
-from kubefolio.integrations.shared.destinations import locate_address, read_store
+from kubefolio.integrations.shared.cron import Dialect, find_longest_wait
+from kubefolio.integrations.shared.decode import Text, Wire, convert
+from kubefolio.integrations.shared.destinations import add_logins, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
-from kubefolio.integrations.shared.schedules import read_counts
+from kubefolio.integrations.shared.schedules import Schedule, keep_counts
 
 MOUNTS = "/data/"
 """A backup job mounts each claim below this, by its name."""
@@ -25,6 +30,92 @@ _METHODS = (
     CopyMethod(needs=(_OPTED_IN,), finds_by=("claim",)),
     CopyMethod(unless=(_OPTED_OUT, _ONLY_ANNOTATED), finds_by=("claim",)),
 )
+_DIALECT = Dialect(
+    shorthands=(
+        ("@hourly-random", "H * * * *"),
+        ("@daily-random", "H H * * *"),
+        ("@weekly-random", "H H * * H"),
+        ("@monthly-random", "H H H * *"),
+        ("@yearly-random", "H H H H *"),
+        ("@annually-random", "H H H H *"),
+    )
+)
+_BACKENDS = ("spec.backup.backend", "spec.backend")
+"""The first that's set counts. The operator's own settings fill in what it lacks."""
+
+
+class _SecretWire(Wire):
+    name: str = ""
+
+
+class _EnvFromWire(Wire):
+    secret_ref: _SecretWire | None = None
+
+
+class _StorageWire(Wire):
+    """The settings of any kind of backend."""
+
+    endpoint: str = ""
+    bucket: str = ""
+    container: str = ""
+    path: str = ""
+    mount_path: str = ""
+    url: str = ""
+    access_key_id: _SecretWire | None = msgspec.field(name="accessKeyIDSecretRef", default=None)
+    secret_access_key_secret_ref: _SecretWire | None = None
+    project_id: _SecretWire | None = msgspec.field(name="projectIDSecretRef", default=None)
+    access_token_secret_ref: _SecretWire | None = None
+    account_id: _SecretWire | None = msgspec.field(name="accountIDSecretRef", default=None)
+    account_name_secret_ref: _SecretWire | None = None
+    account_key_secret_ref: _SecretWire | None = None
+    user_secret_ref: _SecretWire | None = None
+    password_secret_reg: _SecretWire | None = None
+    """K8up spells it so."""
+
+
+class _BackendWire(Wire):
+    repo_password_secret_ref: _SecretWire | None = None
+    env_from: list[_EnvFromWire] | None = None
+    s3: _StorageWire | None = None
+    gcs: _StorageWire | None = None
+    azure: _StorageWire | None = None
+    b2: _StorageWire | None = None
+    swift: _StorageWire | None = None
+    rest: _StorageWire | None = None
+    local: _StorageWire | None = None
+
+
+def _write_repository(backend: _BackendWire) -> str:
+    """Return a backend as restic's repository, the form in which a Snapshot has it; empty if it's incomplete."""
+    if backend.s3 and backend.s3.bucket:
+        return f"s3:{backend.s3.endpoint.rstrip('/') or '…'}/{backend.s3.bucket}"
+    if backend.rest:
+        return f"rest:{backend.rest.url}"
+    for scheme, storage in {
+        "gs": backend.gcs,
+        "azure": backend.azure,
+        "b2": backend.b2,
+        "swift": backend.swift,
+    }.items():
+        if storage:
+            return f"{scheme}:{storage.bucket or storage.container}:{storage.path or '/'}"
+    return backend.local.mount_path if backend.local else ""
+
+
+def _locate_backend(own: _BackendWire | None, shared: _BackendWire | None) -> Destination:
+    return _locate_repository(_write_repository(own or shared or _BackendWire()))
+
+
+def _read_backend(own: _BackendWire | None, shared: _BackendWire | None) -> Store | None:
+    backend = own or shared
+    if backend is None:
+        return None
+    parts: list[object] = [backend.repo_password_secret_ref, *(source.secret_ref for source in backend.env_from or ())]
+    for storage in msgspec.structs.astuple(backend):
+        if isinstance(storage, _StorageWire):
+            parts += msgspec.structs.astuple(storage)
+    secrets = (part.name for part in parts if isinstance(part, _SecretWire))
+    return add_logins(read_store(_write_repository(backend)) or Store(), secrets)
 
 
 def _has_succeeded(conditions: list[ConditionWire] | None) -> bool:
@@ -43,14 +134,20 @@ def _locate_repository(repository: str | None) -> Destination:
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield each snapshot of a claim."""
     yield from _doubt_unlisted(facts)
+    by_namespace = defaultdict[str, list[ResticSchedule]](list)
+    for schedule in _list_backup_schedules(facts):
+        by_namespace[schedule.namespace].append(schedule)
     for snapshot in seen(facts.k8up_snapshots):
         if snapshot.completed_at is None:
             continue
         if not snapshot.claims:
             yield BackupDoubt(COMMAND, snapshot.namespace)
+        nearby = by_namespace[snapshot.namespace]
+        makers = _select_makers(nearby, snapshot.destination)
+        crons = tuple(schedule.cron for schedule in makers)
         for name in snapshot.claims:
             yield BackupCopy(
-                by="K8up",
+                by=f"K8up {makers[0].name}" if len(makers) == 1 < len(nearby) else "K8up",
                 last=snapshot.completed_at,
                 tool="K8up",
                 claim=(snapshot.namespace, name),
@@ -58,7 +155,54 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 destination=snapshot.destination,
                 name=snapshot.name,
                 store=snapshot.store,
+                crons=crons if crons or not facts.k8up_schedules.gap(snapshot.namespace) else None,
+                dialect=_DIALECT,
             )
+
+
+def _list_backup_schedules(facts: FactSet) -> list[ResticSchedule]:
+    return [schedule for schedule in seen(facts.k8up_schedules) if schedule.cron]
+
+
+def _select_makers(schedules: Sequence[ResticSchedule], destination: Destination) -> list[ResticSchedule]:
+    """Return the Schedules of a namespace that should replace a snapshot, which doesn't say which one made it.
+
+    If all select claims by label, only the slowest is sure to have come round for this one.
+    """
+    candidates = [each for each in schedules if each.destination == destination] or list(schedules)
+    if for_all := [each for each in candidates if not each.is_selective]:
+        return for_all
+    candidates.sort(key=lambda each: find_longest_wait(each.cron, 1, _DIALECT) or timedelta.max)
+    return candidates[-1:]
+
+
+def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
+    """Yield each Schedule that makes backups."""
+    for schedule in _list_backup_schedules(facts):
+        yield Schedule(
+            source=Reference.to("Schedule", schedule),
+            cron=schedule.cron,
+            task="K8up backup",
+            retention=schedule.retention,
+            subjects=() if schedule.is_selective else (Reference("Namespace", "", schedule.namespace),),
+            store=schedule.store,
+            dialect=_DIALECT,
+        )
+
+
+def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
+    """Yield each Schedule, and a Snapshot for each repository of a namespace whose Schedules don't name one."""
+    named = set()
+    for schedule in _list_backup_schedules(facts):
+        yield Reference.to("Schedule", schedule), schedule.store
+        if schedule.store and schedule.store.address:
+            named.add(schedule.namespace)
+    others = {each.store: each for each in seen(facts.k8up_snapshots) if each.namespace not in named}
+    yield from ((Reference.to("Snapshot", snapshot), store) for store, snapshot in others.items())
+
+
+def _refer_to_schedules(facts: FactSet) -> Iterator[Reference]:
+    return (Reference.to("Schedule", schedule) for schedule in _list_backup_schedules(facts))
 
 
 def _doubt_unlisted(facts: FactSet) -> Iterator[BackupDoubt]:
@@ -97,18 +241,9 @@ def list_traits(manifest: Manifest) -> Iterator[Trait]:
         yield _ONLY_ANNOTATED
 
 
-def _declare_schedules(manifests: Sequence[Manifest]) -> Iterator[DeclaredSchedule]:
-    """Yield each Schedule that makes backups."""
-    for manifest in manifests:
-        if manifest.is_a("k8up.io", "Schedule") and manifest.get("backup"):
-            source = (manifest.kind, manifest.namespace, manifest.name)
-            retention = read_counts(manifest, "prune.retention", "keepLast", "keepYearly")
-            yield DeclaredSchedule("K8up", source, manifest.text("backup.schedule"), retention)
-
-
 INTEGRATION = Integration(
     name="K8up",
-    understood="The snapshots of each volume and where their repository is, but not failures or restores.",
+    understood="The snapshots of each volume, their schedules and their repository, but not failed runs or restores.",
     kinds=(
         Kind(
             "k8up_snapshots",
@@ -119,10 +254,22 @@ INTEGRATION = Integration(
             store=convert(read_store, "spec.repository"),
         ),
         Kind("k8up_backups", "k8up.io/v1 Backup", succeeded=convert(_has_succeeded, "status.conditions")),
+        Kind(
+            "k8up_schedules",
+            "k8up.io/v1 Schedule",
+            cron="spec.backup.schedule",
+            destination=convert(_locate_backend, *_BACKENDS),
+            is_selective=convert(bool, "spec.backup.labelSelectors", types=[list[Wire]]),
+            retention=keep_counts("spec.prune.retention", "keepLast", "keepYearly"),
+            store=convert(_read_backend, *_BACKENDS),
+        ),
     ),
     backup_fields=dict.fromkeys(("k8up_snapshots", "k8up_backups"), mark("K8up's snapshots")),
-    unread_schedules="Schedule",
-    declare_schedules=_declare_schedules,
+    audit_fields=("k8up_snapshots", "k8up_backups", "k8up_schedules"),
+    schedule_fields=("k8up_schedules",),
+    list_schedules=_list_schedules,
+    list_stores=_list_stores,
+    list_backup_schedules=_refer_to_schedules,
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_traits=list_traits,

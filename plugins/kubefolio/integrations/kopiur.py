@@ -1,21 +1,30 @@
 """kopiur: backups of volumes with Kopia."""
 
-from collections.abc import Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+from datetime import timedelta
+
+from msgspec.structs import replace
 
 from kubefolio.core.language import mark
-from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Destination, Store
+from kubefolio.facts.backups import DeclaredBackup, Destination, SnapshotPolicy, SnapshotSchedule, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
+from kubefolio.facts.selector import Selector
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.common import Kind, moment
+from kubefolio.integrations.shared.common import LABELS, Kind, SelectorWire, moment, selector
+from kubefolio.integrations.shared.cron import Dialect, parse_go_duration
 from kubefolio.integrations.shared.decode import Text, Wire, convert
-from kubefolio.integrations.shared.destinations import agree_on, locate_address, read_store
+from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
-from kubefolio.integrations.shared.schedules import read_counts
+from kubefolio.integrations.shared.schedules import Schedule, keep_counts, select_crons
 
 GROUP = "kopiur.home-operations.com"
 UNRESOLVED = Missing("kopiur doesn't say which volumes its selector found", "not-reported")
+_DIALECT = Dialect(has_zone_prefix=False, has_intervals=False, has_chosen_fields=True, has_relative_days=True)
+"""kopiur replaces each `H`, and gives the five fields to the library croner."""
 
 
 class ReferenceWire(Wire):
@@ -53,6 +62,10 @@ def _read_repositories(
     return tuple(repositories)
 
 
+class _AuthWire(Wire):
+    secret_ref: ReferenceWire | None = None
+
+
 class S3Wire(Wire):
     """A bucket of S3, or of another cloud."""
 
@@ -61,6 +74,7 @@ class S3Wire(Wire):
     bucket: str = ""
     container: str = ""
     prefix: str = ""
+    auth: _AuthWire | None = None
 
 
 def _locate_backend(s3: S3Wire | None, nfs: str | None, sftp: str | None, *clouds: Wire | None) -> Destination:
@@ -69,44 +83,151 @@ def _locate_backend(s3: S3Wire | None, nfs: str | None, sftp: str | None, *cloud
     return locate_address(s3.endpoint if s3 else nfs or sftp)
 
 
-def _read_store(s3: S3Wire | None, nfs: str | None, sftp: str | None, *others: S3Wire | str | None) -> Store | None:
-    """Read the values of `_SETTINGS`. A repository only has those of one backend."""
-    for provider, cloud in zip(("s3", *_CLOUDS), (s3, *others), strict=False):
+def _read_store(*values: S3Wire | ReferenceWire | str | None) -> Store | None:
+    """Read the values of `_SETTINGS` and `_SECRETS`. A repository only has those of one backend."""
+    settings = dict(zip(_SETTINGS, values, strict=False))
+    secrets = [value for value in values if isinstance(value, ReferenceWire)]
+    for provider, cloud in settings.items():
         if isinstance(cloud, S3Wire):
             endpoint = cloud.endpoint or cloud.storage_account or provider
-            return read_store(cloud.bucket or cloud.container, endpoint, cloud.prefix)
-    return read_store("".join(path for path in others if isinstance(path, str)), nfs or sftp)
+            store = read_store(cloud.bucket or cloud.container, endpoint, cloud.prefix)
+            if cloud.auth and cloud.auth.secret_ref:
+                secrets.append(cloud.auth.secret_ref)
+            break
+    else:
+        texts = {path: value for path, value in settings.items() if isinstance(value, str)}
+        server = texts.pop("filesystem.volume.nfs.server", "") or texts.pop("sftp.host", "")
+        claim = texts.pop("filesystem.volume.pvc.name", "")
+        address = next(iter(texts.values()), "")
+        store = Store(Text(address), Text(f"PVC {claim}")) if claim else read_store(address, server)
+    return add_logins(store or Store(), (f"{each.namespace}/{each.name}".lstrip("/") for each in secrets if each.name))
 
 
 _CLOUDS = dict.fromkeys(("azure", "gcs", "b2"), S3Wire)
 BACKENDS = {"s3": S3Wire, "filesystem.volume.nfs.server": str, "sftp.host": str, **_CLOUDS}
-_SETTINGS = BACKENDS | dict.fromkeys(
-    ("filesystem.volume.nfs.path", "sftp.path", "webDav.url", "rclone.remotePath"), str
+_ADDRESSES = ("filesystem.volume.nfs.path", "sftp.path", "webDav.url", "rclone.remotePath", "filesystem.path")
+"""The first that's set counts: with NFS, `filesystem.path` only says where kopiur mounts the share."""
+_SETTINGS = BACKENDS | dict.fromkeys((*_ADDRESSES, "filesystem.volume.pvc.name"), str)
+_SECRETS = (
+    "spec.encryption.passwordSecretRef",
+    "spec.backend.sftp.auth.secretRef",
+    "spec.backend.webDav.auth.secretRef",
+    "spec.backend.rclone.configSecretRef",
 )
-_STORE = convert(_read_store, *(f"spec.backend.{path}" for path in _SETTINGS), types=list(_SETTINGS.values()))
+_STORE = convert(
+    _read_store,
+    *(f"spec.backend.{path}" for path in _SETTINGS),
+    *_SECRETS,
+    types=[*_SETTINGS.values(), *[ReferenceWire] * len(_SECRETS)],
+)
 DESTINATION = convert(_locate_backend, *(f"spec.backend.{path}" for path in BACKENDS), types=list(BACKENDS.values()))
+
+
+def _read_selector(labels: SelectorWire | None) -> Selector | None:
+    return None if labels is None else selector(labels)
+
+
+def _read_jitter(own: str | None, inherited: str | None) -> int:
+    jitter = parse_go_duration(own or inherited or "")
+    return int(jitter.total_seconds()) if jitter else 0
+
+
+def _read_zone(own: str | None, inherited: str | None) -> str:
+    return own or inherited or ""
+
+
+def _match_schedules(facts: FactSet) -> Iterator[tuple[SnapshotSchedule, list[SnapshotPolicy]]]:
+    """Yield each schedule with the policies that it runs."""
+    by_namespace = defaultdict[str, list[SnapshotPolicy]](list)
+    for policy in seen(facts.kopiur_policies):
+        by_namespace[policy.namespace].append(policy)
+    for schedule in seen(facts.kopiur_schedules):
+        nearby = by_namespace[schedule.policy_namespace or schedule.namespace]
+        if schedule.selector is None:
+            yield schedule, [policy for policy in nearby if policy.name == schedule.policy]
+        else:
+            yield schedule, [policy for policy in nearby if schedule.selector.selects(dict(policy.labels))]
+
+
+def _index_stores(facts: FactSet) -> dict[tuple[str, str], Store | None]:
+    repositories = seen(facts.kopiur_repositories, facts.kopiur_cluster_repositories)
+    return {(repository.namespace, repository.name): repository.store for repository in repositories}
 
 
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield the last successful snapshot of each policy, for each of its claims."""
     repositories = seen(facts.kopiur_repositories, facts.kopiur_cluster_repositories)
     destinations = {(repository.namespace, repository.name): repository.destination for repository in repositories}
-    stores = {(repository.namespace, repository.name): repository.store for repository in repositories}
+    stores = _index_stores(facts)
+    counts = Counter(claim for policy in seen(facts.kopiur_policies) for claim in policy.claims)
+    schedules = defaultdict[SnapshotPolicy, list[SnapshotSchedule]](list)
+    for schedule, policies in _match_schedules(facts):
+        for policy in policies:
+            schedules[policy].append(schedule)
     for policy in seen(facts.kopiur_policies):
         if policy.completed_at is None:
             continue
         if policy.has_selector and not policy.claims:
             yield BackupDoubt(UNRESOLVED, policy.namespace)
+        crons = select_crons((each.cron, each.suspended) for each in schedules[policy])
+        jitter_s = max((each.jitter_s for each in schedules[policy]), default=0)
         for claim in policy.claims:
             yield BackupCopy(
-                by="kopiur",
+                by=f"kopiur {policy.name}" if counts[claim] > 1 else "kopiur",
                 last=policy.completed_at,
                 tool="kopiur",
                 claim=claim,
                 evidence=(Reference.to("SnapshotPolicy", policy),),
                 destination=agree_on(destinations.get(key, "unknown") for key in policy.repositories),
                 store=stores.get(policy.repositories[0]) if len(policy.repositories) == 1 else None,
+                crons=crons if crons or not facts.kopiur_schedules.gap(policy.namespace) else None,
+                dialect=_DIALECT,
+                jitter=timedelta(seconds=jitter_s),
             )
+
+
+def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
+    """Yield each SnapshotSchedule. Its retention, place and last success are those of its policy, if it has one."""
+    stores = _index_stores(facts)
+    for schedule, policies in _match_schedules(facts):
+        only = policies[0] if len(policies) == 1 else None
+        claims = (claim for policy in policies for claim in policy.claims)
+        yield Schedule(
+            source=Reference.to("SnapshotSchedule", schedule),
+            cron=schedule.cron,
+            task="kopiur backup",
+            time_zone=schedule.time_zone or None,  # its repository may have one
+            is_paused=schedule.suspended or bool(policies and all(policy.suspended for policy in policies)),
+            retention=only.retention if only else (),
+            last_success=only.completed_at if only else None,
+            subjects=tuple(Reference("PersistentVolumeClaim", *claim) for claim in claims),
+            store=stores.get(only.repositories[0]) if only and len(only.repositories) == 1 else None,
+            dialect=_DIALECT,
+            jitter=timedelta(seconds=schedule.jitter_s),
+        )
+
+
+def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
+    """Yield each repository. A ClusterRepository's Secret without a namespace is needed wherever kopiur runs a pod."""
+    for repository in seen(facts.kopiur_repositories):
+        yield Reference.to("Repository", repository), repository.store
+    for repository in seen(facts.kopiur_cluster_repositories):
+        if repository.store is None:
+            continue
+        logins: list[Text] = []
+        for login in repository.store.logins:
+            homes = [] if "/" in login else _list_homes(facts, repository.name)
+            logins += [Text(f"{home}/{login}") for home in homes] or [login]
+        yield Reference.to("ClusterRepository", repository), replace(repository.store, logins=tuple(logins))
+
+
+def _list_homes(facts: FactSet, cluster_repository: str) -> list[str]:
+    """Return the namespaces of the operator, and of the policies that use a ClusterRepository."""
+    homes = {each.namespace for each in seen(facts.kopiur_policies) if ("", cluster_repository) in each.repositories}
+    for deployment in seen(facts.deployments):
+        if any(is_image_of(each.image, "home-operations/kopiur-controller") for each in deployment.containers):
+            homes.add(deployment.namespace)
+    return sorted(homes)
 
 
 def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:
@@ -123,25 +244,9 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
         yield DeclaredBackup("kopiur", manifest.kind, manifest.name, claims=claims)
 
 
-def _declare_schedules(manifests: Sequence[Manifest]) -> Iterator[DeclaredSchedule]:
-    """Yield each SnapshotSchedule, with the retention of the policy that it names."""
-    policies = {(each.namespace, each.name): each for each in manifests if each.is_a(GROUP, "SnapshotPolicy")}
-    for manifest in manifests:
-        if manifest.is_a(GROUP, "SnapshotSchedule"):
-            policy = policies.get((manifest.namespace, manifest.text("policyRef.name")))
-            yield DeclaredSchedule(
-                tool="kopiur",
-                source=(manifest.kind, manifest.namespace, manifest.name),
-                cron=manifest.text("schedule.cron"),
-                retention=read_counts(policy, "retention", "keepLatest", "keepAnnual") if policy else (),
-                time_zone=manifest.text("schedule.timezone") or None,
-                is_paused=True in (manifest.get("schedule.suspend"), policy and policy.get("suspend")),
-            )
-
-
 INTEGRATION = Integration(
     name="kopiur",
-    understood="The last snapshot of each policy and where its repository is, but not failures or restores.",
+    understood="The last snapshot of each policy, its schedules and its repository, but not failed runs or restores.",
     kinds=(
         Kind(
             "kopiur_policies",
@@ -150,16 +255,31 @@ INTEGRATION = Integration(
             has_selector=convert(_has_selector, "spec.sources"),
             repositories=convert(_read_repositories, "metadata.namespace", "spec.repository", "spec.repositories"),
             completed_at=moment("status.lastSuccessfulSnapshot"),
+            labels=LABELS,
+            retention=keep_counts("spec.retention", "keepLatest", "keepAnnual"),
         ),
         Kind("kopiur_repositories", f"{GROUP}/v1alpha1 Repository", destination=DESTINATION, store=_STORE),
         Kind(
             "kopiur_cluster_repositories", f"{GROUP}/v1alpha1 ClusterRepository", destination=DESTINATION, store=_STORE
         ),
+        Kind(
+            "kopiur_schedules",
+            f"{GROUP}/v1alpha1 SnapshotSchedule",
+            cron="spec.schedule.cron",
+            policy="spec.policyRef.name",
+            policy_namespace="spec.policyRef.namespace",
+            selector=convert(_read_selector, "spec.policySelector"),
+            jitter_s=convert(_read_jitter, "spec.schedule.jitter", "status.nextSchedule.jitter"),
+            suspended="spec.schedule.suspend",
+            time_zone=convert(_read_zone, "spec.schedule.timezone", "status.nextSchedule.timezone"),
+        ),
     ),
     backup_fields={"kopiur_policies": mark("kopiur's snapshot policies")},
     destination_fields=("kopiur_repositories", "kopiur_cluster_repositories"),
-    unread_schedules="SnapshotSchedule",
-    declare_schedules=_declare_schedules,
+    audit_fields=("kopiur_policies", "kopiur_schedules", "kopiur_repositories", "kopiur_cluster_repositories"),
+    schedule_fields=("kopiur_schedules",),
+    list_schedules=_list_schedules,
+    list_stores=_list_stores,
     list_backups=list_backups,
     list_backup_schedules=list_backup_schedules,
     declare_backups=declare_backups,

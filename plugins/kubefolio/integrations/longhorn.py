@@ -193,6 +193,20 @@ def _read_store(url: str | None, secret: str | None) -> Store | None:
     return add_logins(read_store(url), [secret])
 
 
+def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
+    for target in seen(facts.longhorn_backup_targets):
+        yield Reference.to("BackupTarget", target), target.store
+
+
+def _list_chart_targets(release: Release) -> Iterator[Body]:
+    """Yield the BackupTarget in the values of Longhorn's chart. Version 1.8 moved it out of `defaultSettings`."""
+    for section in ("defaultBackupStore", "defaultSettings"):
+        if url := release.read(f"{section}.backupTarget"):
+            spec = {"backupTargetURL": url, "credentialSecret": release.read(f"{section}.backupTargetCredentialSecret")}
+            yield {"apiVersion": LONGHORN, "kind": "BackupTarget", "metadata": {"name": "default"}, "spec": spec}
+            return
+
+
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
     """Yield a recurring job that backs up volumes."""
     if not manifest.is_a("longhorn.io", "RecurringJob") or manifest.text("task") not in COPIES:
@@ -355,6 +369,8 @@ INTEGRATION = Integration(
         "longhorn_jobs": mark("Longhorn's recurring jobs"),
         "longhorn_backup_targets": mark("Longhorn's backup targets"),
     },
+    audit_fields=("longhorn_jobs", "longhorn_backup_targets"),
+    list_stores=_list_stores,
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_disks=_list_disks,
@@ -366,6 +382,7 @@ INTEGRATION = Integration(
         KnownChart(
             name="longhorn",
             list_class_parameters=_list_class_parameters,
+            list_backup_stores=_list_chart_targets,
             services={"longhornUI": "longhorn-frontend"},
         ),
     ),

@@ -1,4 +1,4 @@
-"""Velero in Git: its schedules, and the settings that decide whether they copy a volume's data."""
+"""Velero in Git: its schedules, its storage locations, and the settings that decide whether a volume is copied."""
 
 import re
 from collections.abc import Iterator
@@ -6,6 +6,8 @@ from dataclasses import replace
 
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Trait
 from kubefolio.facts.image import is_image_of
+from kubefolio.facts.values import Body, dotted, mapping, mappings
+from kubefolio.integrations.shared.charts import Release
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.destinations import WITHOUT_SNAPSHOTS
 from kubefolio.integrations.shared.evidence import Manifest
@@ -62,6 +64,30 @@ def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
                 or schedule.selectors("template.orLabelSelectors"),
                 methods=methods,
             )
+
+
+def list_chart_locations(release: Release) -> Iterator[Body]:
+    """Yield the BackupStorageLocations in the values of Velero's chart, each with the Secret that opens it."""
+    if release.read("backupsEnabled") == "false":
+        return
+    locations = dotted(release.values, "configuration.backupStorageLocation")
+    for location in mappings(locations) or [mapping(locations)]:  # before version 4, the chart had only one
+        if location.get("bucket"):
+            spec = {
+                "provider": location.get("provider") or release.read("configuration.provider"),
+                "objectStorage": {"bucket": location["bucket"], "prefix": location.get("prefix")},
+                "config": location.get("config"),
+                "credential": {"name": dotted(location, "credential.name") or _name_chart_secret(release)},
+                "default": location.get("default"),
+            }
+            metadata = {"name": location.get("name") or "default"}
+            yield {"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation", "metadata": metadata, "spec": spec}
+
+
+def _name_chart_secret(release: Release) -> str:
+    if release.read("credentials.useSecret") == "false":
+        return ""
+    return release.read("credentials.existingSecret") or release.read("credentials.name") or release.full_name
 
 
 def _list_file_methods(schedule: Manifest) -> Iterator[CopyMethod]:

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from kubefolio.core.language import mark
@@ -14,7 +15,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, convert
-from kubefolio.integrations.shared.destinations import mask_credentials
+from kubefolio.integrations.shared.destinations import add_logins, mask_credentials
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
 from kubefolio.integrations.shared.schedules import Schedule
 
@@ -23,6 +24,7 @@ _RETENTION = {"last": str, "within": str} | dict.fromkeys(("hourly", "daily", "w
 _SAVED = re.compile(r"\bsnapshot ([0-9a-f]{8}) saved")
 _SECRETS = ("spec.restic.repository", "spec.kopia.repository", "spec.rclone.rcloneConfig")
 _ADDRESSES = ("spec.rclone.rcloneDestPath", "spec.rsync.address", "spec.rsyncTLS.address")
+_KEYS = ("spec.rsync.sshKeys", "spec.rsyncTLS.keySecret")
 _EMPTY = Missing("VolSync found the volume empty, and saved nothing in its last run", "not-reported")
 
 
@@ -30,7 +32,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield the last successful copy of each ReplicationSource."""
     counts = Counter((source.namespace, source.claim) for source in seen(facts.replication_sources))
     for source in seen(facts.replication_sources):
-        unscheduled = () if source.is_manual else None
+        unscheduled = () if source.is_manual or source.is_continuous else None
         if source.found_empty is True:
             yield BackupDoubt(_EMPTY, source.namespace, source.claim)
         elif source.completed_at:
@@ -50,7 +52,8 @@ def list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
     """Yield the last run of each ReplicationSource, if it failed."""
     for source in seen(facts.replication_sources):
         if source.failed_at:
-            yield BackupRun.failed("VolSync", source.failed_at, (source.namespace, source.claim))
+            run = BackupRun.failed("VolSync", source.failed_at, (source.namespace, source.claim))
+            yield replace(run, failing_since=source.failed_at)  # it retries, and keeps the time of the first try
 
 
 def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:
@@ -101,11 +104,23 @@ def _read_snapshot(result: str | None, logs: str | None) -> str:
     return saved[1] if saved and result == "Successful" else ""
 
 
-def _read_store(*settings: str | None) -> Store | None:
-    """Read the values of `_SECRETS` and `_ADDRESSES`. A source only has those of one mover."""
-    secret = "".join(filter(None, settings[: len(_SECRETS)]))
-    address = "".join(filter(None, settings[len(_SECRETS) :]))
-    return Store(mask_credentials(address), secret=mask_credentials(secret)) if address or secret else None
+def _read_store(*values: str | None) -> Store | None:
+    """Read the values of `_SECRETS`, `_ADDRESSES` and `_KEYS`. A source only has those of one mover."""
+    settings = dict(zip((*_SECRETS, *_ADDRESSES, *_KEYS), values, strict=True))
+    secret = "".join(settings[path] or "" for path in _SECRETS)
+    address = "".join(settings[path] or "" for path in _ADDRESSES)
+    if not (address or secret):
+        return None
+    return add_logins(Store(mask_credentials(address), secret=mask_credentials(secret)), map(settings.get, _KEYS))
+
+
+def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
+    for source in seen(facts.replication_sources):
+        yield Reference.to("ReplicationSource", source), source.store
+
+
+def _has_no_trigger(schedule: str | None, manual_trigger: str | None) -> bool:
+    return not (schedule or manual_trigger)
 
 
 def _read_failure(
@@ -129,6 +144,7 @@ INTEGRATION = Integration(
             claim="spec.sourcePVC",
             cron=convert(_read_cron, "spec.trigger.schedule", "spec.trigger.manual"),
             is_manual=convert(bool, "spec.trigger.manual", types=[str]),
+            is_continuous=convert(_has_no_trigger, "spec.trigger.schedule", "spec.trigger.manual"),
             paused="spec.paused",
             retention=convert(
                 _read_retention, *(f"spec.restic.retain.{rule}" for rule in _RETENTION), types=list(_RETENTION.values())
@@ -136,7 +152,9 @@ INTEGRATION = Integration(
             completed_at=moment("status.lastSyncTime"),
             found_empty=convert(_found_empty, "status.latestMoverStatus.logs"),
             snapshot=convert(_read_snapshot, "status.latestMoverStatus.result", "status.latestMoverStatus.logs"),
-            store=convert(_read_store, *_SECRETS, *_ADDRESSES, types=[str] * len(_SECRETS + _ADDRESSES)),
+            store=convert(
+                _read_store, *_SECRETS, *_ADDRESSES, *_KEYS, types=[str] * len(_SECRETS + _ADDRESSES + _KEYS)
+            ),
             failed_at=convert(
                 _read_failure,
                 "status.latestMoverStatus.result",
@@ -149,6 +167,8 @@ INTEGRATION = Integration(
     schedule_fields=("replication_sources",),
     list_schedules=_list_schedules,
     backup_fields={"replication_sources": mark("VolSync's replication sources")},
+    audit_fields=("replication_sources",),
+    list_stores=_list_stores,
     list_backups=list_backups,
     list_backup_runs=list_backup_runs,
     list_backup_schedules=list_backup_schedules,

@@ -9,16 +9,14 @@ from kubefolio.facts.factset import FactSet, fields_of, once
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.storage import Database, LonghornVolume, VolumeClaim
 from kubefolio.facts.workloads import Container, Pod
+from kubefolio.integrations import INTEGRATIONS
 from kubefolio.privacy.transform import WITHHELD, Step, Transform
 
 _KINDS = (
     *("network_policies", "cilium_policies", "cilium_clusterwide_policies", "calico_policies"),
     *("calico_global_policies", "admin_policies", "baseline_policies", "cluster_policies", "peer_authentications"),
     *("quotas", "limit_ranges", "disruption_budgets", "service_accounts", "service_monitors", "pod_monitors"),
-    *("backups", "backup_schedules", "backup_locations", "volume_backups", "data_uploads", "restores"),
-    *("longhorn_jobs", "longhorn_backup_targets", "database_backups", "database_backup_runs", "object_stores"),
-    *("replication_sources", "kopiur_policies", "kopiur_repositories", "kopiur_cluster_repositories"),
-    *("k8up_snapshots", "k8up_backups"),
+    *(field for integration in INTEGRATIONS for field in integration.audit_fields),
 )
 """Fields of `FactSet` that only the audit needs."""
 _BLANKS: dict[type, dict[str, object]] = {

@@ -255,7 +255,11 @@ def _keep_copies(app, part, stage):
         "volsync.backube/v1alpha1", "ReplicationSource", source, "copy", lastSyncTime=time, latestMoverStatus=mover
     )
     yield thing("k8up.io/v1", "Snapshot", {"date": time, "paths": [f"/data/{app.claim}"], "repository": f"rest:{url}"})
-    yield thing("kopiur.home-operations.com/v1alpha1", "Repository", {"backend": {"s3": {"bucket": app.store}}})
+    backend = {"s3": {"bucket": app.store}, "repoPasswordSecretRef": {"name": app.store}}
+    yield thing("k8up.io/v1", "Schedule", {"backend": backend, "backup": {"schedule": "@daily-random"}})
+    kopiur = "kopiur.home-operations.com/v1alpha1"
+    encryption = {"passwordSecretRef": {"name": app.store}}
+    yield thing(kopiur, "Repository", {"backend": {"s3": {"bucket": app.store}}, "encryption": encryption})
     barman = {"destinationPath": f"s3://{app.store}", "endpointURL": url}
     barman["s3Credentials"] = {"accessKeyId": {"name": app.store, "key": "id"}}
     window = {"firstRecoverabilityPoint": f"2026-01-01T00:{len(app.store):02}:00Z"}

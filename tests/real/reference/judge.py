@@ -172,7 +172,11 @@ class Judge:
                 state=[get(claim, "spec.volumeName") and claim["status"]["phase"]],
                 mounts=claim_mounts[namespace_of(claim), name_of(claim)],
                 size=[describe_size(size), pending and "Pending"],
-                storage=[claim["spec"]["storageClassName"], *places.get(get(claim, "spec.volumeName"), [])],
+                storage=[
+                    claim["spec"]["storageClassName"],
+                    *claim["spec"]["accessModes"],
+                    *places.get(get(claim, "spec.volumeName"), []),
+                ],
                 backup=[] if pending else [*self._backup(claim), *self._trouble(claim)],
             )
 
@@ -191,11 +195,10 @@ class Judge:
         runs = [run for run in self.find("Backup") if namespace in get(run, "spec.includedNamespaces", [namespace])]
         ended = sorted((run["status"]["completionTimestamp"], run["status"]["phase"]) for run in runs)
         if ended and ended[-1][1] != "Completed":
-            return ["The last run of Velero failed", ended[-1][0]]
+            return ["The last run of Velero failed", f"its runs have failed since {ended[-1][0]}"]  # only one has
         sources = (each["spec"] for each in self.find("ReplicationSource", namespace))
         crons = {get(spec, "trigger.schedule") for spec in sources if spec["sourcePVC"] == name_of(claim)}
-        was_due = crons - {"0 0 30 2 *"}  # that day never comes
-        return ["No recent backup"] if was_due and "Not known" in self._backup(claim) else []
+        return ["No recent backup"] if crons and "Not known" in self._backup(claim) else []
 
     def schedules(self):
         """Yield a row for each CronJob and backup schedule."""

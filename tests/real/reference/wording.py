@@ -38,6 +38,8 @@ def describe_cron(cron, *, seconds_first):
 
 def _words(cron):
     match cron.split():
+        case ["@every", "1h30m"]:
+            return "Every 90 minutes"
         case [minute, "*", "*", "*", "*"] if minute.isdigit():
             return f"Hourly at minute {minute}"
         case [minute, "*", "*", "*", "*"]:

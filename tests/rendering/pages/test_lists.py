@@ -142,8 +142,8 @@ def test_git_alone_lists_the_schedules_of_kopiur_and_k8up(tmp_path):
     )
     facts = read_git(tmp_path, {"apps/wiki/all.yaml": [*wiki(), *objects]})
     assert read_rows(facts, "schedules") == [
-        "nightly; kopiur backup | Paused; H 2 * * *; Europe/Oslo | The last 3; 7 daily",
-        "restic; K8up backup | @daily-random | The last 5",
+        "nightly; kopiur backup | Paused; Daily at 02:00\N{EN DASH}02:59; H 2 * * *; Europe/Oslo | The last 3; 7 daily",
+        "restic; K8up backup | Daily; @daily-random; in its controller's time zone | The last 5",
     ]
     assert read_gaps(facts, "schedules") == []
 

@@ -68,14 +68,17 @@ BACKUPS = {
     "Velero without its location": (volume() + tools.data_mover()[:-1], f"nightly; {TIME}; place not known"),
     "Longhorn on S3": (
         longhorn("s3://attic@eu-west-1/lab"),
-        f"Longhorn; backup-attic; {TIME}; in s3://attic@eu-west-1/lab; see the Secret attic-keys",
+        f"Longhorn; backup-attic; {TIME}; in s3://attic@eu-west-1/lab; see the Secret attic-keys in longhorn",
     ),
     "Longhorn with a login": (longhorn("s3://ada:swordfish@attic/lab"), "in s3://…@attic/lab"),
     "Longhorn on NFS": (longhorn("nfs://attic:/lab?nfsOptions=soft"), "in nfs://attic:/lab…"),
-    "VolSync": (volume() + volsync("Successful"), f"VolSync; 0ff74383; {TIME}; see the Secret attic-keys"),
+    "VolSync": (volume() + volsync("Successful"), f"VolSync; 0ff74383; {TIME}; see the Secret attic-keys in shop"),
     "VolSync after a failure": (
         volume() + volsync("Failed"),
-        f"{TIME}, name not known; see the Secret attic-keys; The last run of VolSync failed; {TIME}",
+        (
+            f"{TIME}, name not known; see the Secret attic-keys in shop; The last run of VolSync failed; "
+            f"its runs have failed since {TIME}"
+        ),
     ),
     "K8up": (volume() + tools.k8up(URL), f"K8up; a; {TIME}; in s3:{SHOWN_URL}/b"),
     "kopiur on S3": (
@@ -87,16 +90,19 @@ BACKUPS = {
         volume() + kopiur(filesystem={"path": "/repo", "volume": {"nfs": {"server": "attic", "path": "/lab"}}}),
         "in /lab at attic",
     ),
-    "Barman": (volume() + built_in_barman(), f"{TIME}, name not known; in s3://attic/orders at {SHOWN_URL}"),
+    "Barman": (
+        volume() + built_in_barman(),
+        f"{TIME}, name not known; in s3://attic/ at {SHOWN_URL}; with the serverName orders",
+    ),
     "a Backup in an earlier folder": (
         volume()
         + built_in_barman()
         + change(tools.database_backup("barmanObjectStore"), 1, "status", serverName="old", **BARMAN)[1:],
-        f"CloudNativePG orders; a; {TIME}; in s3://attic/old at {SHOWN_URL}",
+        f"CloudNativePG orders; a; {TIME}; in s3://attic/ at {SHOWN_URL}; with the serverName old",
     ),
     "Barman's plugin": (
         volume() + PLUGIN + tools.database_backup("plugin")[1:],
-        f"CloudNativePG orders; a; {TIME}; in s3://attic/orders-v2 at {SHOWN_URL}",
+        f"CloudNativePG orders; a; {TIME}; in s3://attic/ at {SHOWN_URL}; with the serverName orders-v2",
     ),
 }
 

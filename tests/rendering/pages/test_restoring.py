@@ -18,7 +18,7 @@ from tests.rendering.single_cluster import render
 
 pytestmark = pytest.mark.slow
 
-TOOLS = ("Velero", "Longhorn", "CloudNativePG", "VolSync")
+TOOLS = ("Velero", "Longhorn", "CloudNativePG", "VolSync", "kopiur", "K8up")
 DAY = r"(\d+ \w{3})"
 DATES = {
     "applications/shop": rf"Last complete (?:off-cluster )?backup {DAY}",
@@ -63,7 +63,7 @@ def judge(life):
     is_verified = f"Volumes are backed up {life.tool} Verified" in texts["checks"]
     if life.newest is None or life.newest > 3 or life.is_unreachable:
         assert warned
-    if life.runs[0] in ("failed", "this") and life.tool != "Longhorn":
+    if life.runs[0] in ("failed", "this") and life.tool in ("Velero", "CloudNativePG", "VolSync"):  # they report runs
         assert warned
     if life.newest == 0 and not life.is_unreachable:
         assert is_verified
@@ -222,11 +222,11 @@ def test_a_backup_is_not_in_a_folder_that_was_chosen_later(setting):
     objects = Life("CloudNativePG", ["good"]).list_objects()
     spec = {"configuration": {"destinationPath": "s3://cellar"}}
     objects.append(thing("barmancloud.cnpg.io/v1", "ObjectStore", "shop/orders-v2", spec))
-    assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
+    assert find_answer(objects).copies[0].store.server == "orders"
     windows = find_kind(objects, "ObjectStore")["status"]["serverRecoveryWindow"]
     saved = windows["orders"]
     windows["orders"] = {}  # the plugin hasn't looked yet
-    assert find_answer(objects).copies[0].store.address == "s3://attic/orders"
+    assert find_answer(objects).copies[0].store.server == "orders"
     windows["orders"] = saved
     find_kind(objects, "Cluster")["spec"]["plugins"][0]["parameters"][setting] = "orders-v2"
     (copy,) = find_answer(objects).copies

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Trait
+from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Store, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod, Workload
@@ -60,6 +60,10 @@ class Integration:
     """Fields of FactSet that must be read before "no backup" can be said, with their names on a page."""
     destination_fields: tuple[str, ...] = ()
     """Fields of FactSet that say where its backups are kept."""
+    audit_fields: tuple[str, ...] = ()
+    """Fields of FactSet that only the audit needs, so that a public site without it lacks them."""
+    list_stores: Callable[[FactSet], Iterable[tuple[Reference, Store | None]]] = _no_evidence
+    """Each object that says where its backups go, with that place. From Git alone, it gets `Rendered`'s fields."""
     list_backups: Callable[[FactSet], Iterable[BackupCopy | BackupDoubt]] = _no_evidence
     list_all_backups: Callable[[FactSet], Iterable[BackupCopy]] | None = None
     """Also yields earlier backups, if `list_backups` only has the latest."""
@@ -80,9 +84,8 @@ class Integration:
     """Fields of FactSet that `list_schedules` reads."""
     list_schedules: Callable[[FactSet], Iterable[Schedule]] = _no_evidence
     unread_schedules: str = ""
-    """The kind of its schedules, if kubefolio doesn't read it from a cluster."""
     declare_schedules: Callable[[Sequence[Manifest]], Iterable[DeclaredSchedule]] = _no_evidence
-    """Finds that kind among an application's manifests."""
+    """Unused, like `unread_schedules`: every schedule is one of `kinds`."""
 
     safeguard_fields: Mapping[SafeguardKind, str] = field(default_factory=dict)
     """What `list_safeguards` yields, with the field of FactSet that it reads."""

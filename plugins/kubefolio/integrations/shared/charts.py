@@ -37,6 +37,8 @@ class KnownChart:
     name: str
     list_objects: Callable[[Release], Iterable[Body]] = _nothing
     """The manifests that stand for the whole release, if its values tell them."""
+    list_backup_stores: Callable[[Release], Iterable[Body]] = _nothing
+    """The objects that say where backups go, as it or its controller makes them from its values."""
 
     list_proxy_classes: Callable[[Release], Iterable[DeclaredClass]] | None = None
     """The ingress classes and Gateways that it creates; None if its values have them at the usual paths."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from fnmatch import fnmatchcase
 from typing import Self
 
@@ -13,6 +13,7 @@ from kubefolio.facts.backups import Destination, Store
 from kubefolio.facts.base import Missing, Namespaced, Untrusted
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations.shared.common import SelectorWire, selector
+from kubefolio.integrations.shared.cron import STANDARD, Dialect
 
 ClaimKey = tuple[str, str]
 """Namespace and name of a volume claim."""
@@ -64,6 +65,10 @@ class BackupCopy:
     """Whether its run saved this volume, but failed at something else."""
     recoverable_since: datetime | None = None
     """The earliest time to which a database can be restored."""
+    dialect: Dialect = STANDARD
+    """Of `crons`."""
+    jitter: timedelta = timedelta()
+    """How much later than `crons` say a run may start."""
 
 
 @frozen
@@ -88,6 +93,8 @@ class BackupRun:
     """The claims that it tried to save, and couldn't."""
     failed_uploads: int = 0
     """How many volumes it couldn't save, also those without a claim."""
+    failing_since: datetime | None = None
+    """When the first of the failures in a row ended; None if that isn't known."""
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:

@@ -1,12 +1,14 @@
 """What a tool says about the things that it runs on a schedule."""
 
-from datetime import datetime
+from collections.abc import Iterable
+from datetime import datetime, timedelta
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.backups import Store
 from kubefolio.facts.details import Retention
-from kubefolio.integrations.shared.decode import Text
-from kubefolio.integrations.shared.evidence import Manifest, Reference
+from kubefolio.integrations.shared.cron import STANDARD, Dialect
+from kubefolio.integrations.shared.decode import Conversion, Text, convert
+from kubefolio.integrations.shared.evidence import Reference
 
 
 @frozen
@@ -18,7 +20,7 @@ class Schedule:
     task: str = ""
     """The tool with what it does, as in `Longhorn snapshot`; empty for a CronJob."""
     has_seconds: bool = False
-    """Whether the first field of `cron` is for seconds."""
+    """Unused; `dialect` says it."""
     time_zone: str | None = ""
     """Empty for that of its controller; None if it wasn't recorded."""
     is_paused: bool = False
@@ -30,6 +32,19 @@ class Schedule:
     store: Store | None = None
     last_partial_run: datetime | None = None
     """When its last run ended that had errors, but can be restored from."""
+    dialect: Dialect = STANDARD
+    jitter: timedelta = timedelta()
+    """How much later than `cron` says a run may start."""
+
+
+def select_crons(schedules: Iterable[tuple[str, bool]]) -> tuple[str, ...]:
+    """Return the crons that a backup is held to, each given with whether it's paused.
+
+    Paused ones only count if all are, so that pausing silences no warning, and a replaced schedule raises none.
+    """
+    given = list(schedules)
+    running = [cron for cron, is_paused in given if not is_paused]
+    return tuple(running or [cron for cron, _ in given])
 
 
 def keep_for(age: str | None) -> Retention:
@@ -37,8 +52,8 @@ def keep_for(age: str | None) -> Retention:
     return (("age", Text(age)),) if age and age.strip("0hms") else ()
 
 
-def read_counts(manifest: Manifest, path: str, last: str, yearly: str) -> Retention:
-    """Return the retention in keys such as `keepDaily`. Tools differ in their keys for `last` and `yearly`."""
+def keep_counts(path: str, last: str, yearly: str) -> Conversion:
+    """Read the retention in keys such as `keepDaily`. Tools differ in their keys for `last` and `yearly`."""
     keys = {
         "last": last,
         "hourly": "keepHourly",
@@ -47,5 +62,9 @@ def read_counts(manifest: Manifest, path: str, last: str, yearly: str) -> Retent
         "monthly": "keepMonthly",
         "yearly": yearly,
     }
-    counts = {rule: manifest.get(f"{path}.{key}") for rule, key in keys.items()}
-    return tuple((rule, Text(str(count))) for rule, count in counts.items() if count and str(count).isdigit())
+
+    def read(*counts: int | str | None) -> Retention:
+        by_rule = zip(keys, counts, strict=True)
+        return tuple((rule, Text(str(count))) for rule, count in by_rule if count and str(count).isdigit())
+
+    return convert(read, *(f"{path}.{key}" for key in keys.values()), types=[int | str] * len(keys))

@@ -1,8 +1,8 @@
 """Backups, their failures and restores, whichever tool made them.
 
 A partly failed run counts for the volumes that it saved, with a warning unless other volumes explain its errors. A
-schedule that names months never makes a backup late. If none of a volume's copies has a known schedule, its backup is
-late after three days where there is no schedule, and after three months where one wasn't read.
+backup is late once its schedule must have come round three times, or after three days if the volume has no schedule.
+A paused schedule counts unless another one runs. If a schedule is unread or can't be parsed, lateness isn't known.
 
 Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
@@ -15,6 +15,7 @@ Unless another copy is confirmed, a volume's backup isn't known in cases such as
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from kubefolio.core.frozen import frozen
@@ -25,8 +26,9 @@ from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.shared.cron import parse_cron
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
-from kubefolio.model.status.recurring import has_missed_runs
+from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
 __all__ = [
@@ -35,23 +37,15 @@ __all__ = [
     "BackupRun",
     "Backups",
     "Restores",
+    "Store",
     "find_backups",
     "list_unarchived_databases",
 ]
 
 NO_DESTINATION = Missing("no object that was read shows whether the backup leaves the cluster", "undecidable")
 _OLDER = Missing("its last backup is older than the volume", "undecidable")
-_WITH_STORES = {
-    "BackupStorageLocation": "backup_locations",
-    "BackupTarget": "longhorn_backup_targets",
-    "ObjectStore": "object_stores",
-    "Cluster": "databases",
-    "ReplicationSource": "replication_sources",
-}
 _UNSCHEDULED = "@daily"
 """What a volume is held to without any schedule, so that deleting one silences no warning. Archived WAL counts."""
-_SLOWEST = "@monthly"
-"""What a volume is held to if its schedule isn't known, so that a backup from years ago verifies nothing."""
 
 
 @frozen
@@ -66,6 +60,10 @@ class BackupAnswer:
     """The last run that should have made a newer copy, if it failed, or made the newest with unexplained errors."""
     overdue: BackupCopy | None = None
     """A copy that its schedule should have replaced several times by now."""
+    untimed: BackupCopy | None = None
+    """The newest copy whose schedule isn't known, so that nothing shows it to be on time."""
+    may_be_late: bool = False
+    """Whether that copy is so old that a volume without a schedule would be late."""
 
     @property
     def unreachable(self) -> BackupCopy | None:
@@ -158,7 +156,15 @@ class Backups:
             copies = [copy for copy in known if not _is_superseded(copy, certain)]
             doubt = next((each.reason for each in doubts if each.copy is None or each.copy in copies), None)
             failure = self._failures.get(key) or self._find_failed_run(claim, copies)
-            self._answers[key] = BackupAnswer(tuple(copies), doubt, failure, self._find_overdue(copies))
+            untimed = next((copy for copy in copies if not _has_known_schedule(copy)), None)
+            self._answers[key] = BackupAnswer(
+                copies=tuple(copies),
+                doubt=doubt,
+                failure=failure,
+                overdue=self._find_overdue(copies),
+                untimed=untimed,
+                may_be_late=bool(untimed and self._is_old(untimed)),
+            )
         return self._answers[key]
 
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
@@ -182,13 +188,24 @@ class Backups:
                 continue
             should_have_saved_it = of_schedule or (claim.namespace, claim.name) in run.failed_claims
             if should_have_saved_it:
-                return run
+                return self._date_first_failure(run, comparable)
             # Where something else saves the volume, errors that don't name it are about others.
             is_about_others = copies and run.is_partial
             is_newest_run = run is last_runs[0]
             if is_newest_run and not is_about_others:
-                return run
+                return self._date_first_failure(run, comparable)
         return None
+
+    def _date_first_failure(self, last: BackupRun, copies: Sequence[BackupCopy]) -> BackupRun:
+        """Return a schedule's last run with the first of its failures since it saved a volume, or completed."""
+        if not last.by:  # nothing ties it to other runs
+            return last
+        since = last.ended_at
+        for run in (run for run in self._runs if run.by == last.by):
+            if run.is_complete or any(copy.last >= run.ended_at for copy in copies):
+                break
+            since = run.ended_at
+        return replace(last, failing_since=since)
 
     def _list_last_runs(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> list[BackupRun]:
         """Return the last run of each schedule that covers a PVC's namespace or saves the PVC, the newest first."""
@@ -201,15 +218,17 @@ class Backups:
         return list(last_runs.values())
 
     def _find_overdue(self, copies: Sequence[BackupCopy]) -> BackupCopy | None:
-        if copies and not any(copy.crons for copy in copies):
-            is_unscheduled = all(copy.crons == () for copy in copies)
-            assumed = _UNSCHEDULED if is_unscheduled else _SLOWEST
-            saved_until = copies[0].replays_until or copies[0].last
-            return copies[0] if has_missed_runs(assumed, saved_until, self._now) else None
+        if copies and all(map(_is_unscheduled, copies)):
+            return copies[0] if self._is_old(copies[0]) else None
         for copy in {(copy.by, copy.crons): copy for copy in reversed(copies)}.values():
-            if any(has_missed_runs(cron, copy.last, self._now) for cron in copy.crons or ()):
+            if any(
+                has_missed_runs(cron, copy.last + copy.jitter, self._now, copy.dialect) for cron in copy.crons or ()
+            ):
                 return copy
         return None
+
+    def _is_old(self, copy: BackupCopy) -> bool:
+        return has_missed_runs(_UNSCHEDULED, copy.replays_until or copy.last, self._now)
 
     def judge(self, claim: VolumeClaim) -> Verdict[bool]:
         """Return whether a PVC is backed up. Snapshots on the volume's disks don't count, but are cited for a "no"."""
@@ -281,8 +300,27 @@ def list_unarchived_databases(facts: FactSet, namespace: str) -> list[str]:
 
 def list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store]]:
     """Yield each object that says where backups go, with that place."""
-    for kind, field in _WITH_STORES.items():
-        yield from ((Reference.to(kind, each), each.store) for each in seen(getattr(facts, field)) if each.store)
+    for stores in index_stores(facts).values():
+        yield from stores
+
+
+def index_stores(facts: FactSet) -> dict[str, list[tuple[Reference, Store]]]:
+    """Return what `list_stores` yields, by tool."""
+    by_tool = defaultdict(list)
+    for integration in INTEGRATIONS:
+        for owner, store in integration.list_stores(facts):
+            if store and (store.address or store.secrets):
+                by_tool[integration.name].append((owner, store))
+    return by_tool
+
+
+def _has_known_schedule(copy: BackupCopy) -> bool:
+    return copy.crons is not None and all(parse_cron(cron, copy.dialect) for cron in copy.crons)
+
+
+def _is_unscheduled(copy: BackupCopy) -> bool:
+    """Return whether it's known to have no schedule, or only one for a day that never comes, such as 30 February."""
+    return _has_known_schedule(copy) and not any(can_miss_runs(cron, copy.dialect) for cron in copy.crons or ())
 
 
 def _is_superseded(copy: BackupCopy, certain: Sequence[BackupCopy]) -> bool:

@@ -198,7 +198,7 @@ class Supply:
         for logins in list(self._logins.values()):
             yield from logins
         for owner, store in list_stores(self._facts):
-            yield from (FirstSecret(owner.namespace, name, "backup") for name in store.secrets)
+            yield from (FirstSecret(*secret, "backup") for secret in store.locate_secrets(owner.namespace))
 
     def _needs(self, maker: Key, secret: Key) -> bool:
         """Return whether an object can't make a Secret before that exists, directly or by way of other stores."""

@@ -1,5 +1,6 @@
 """The list of CronJobs and backup schedules."""
 
+import math
 import re
 from collections import defaultdict
 from collections.abc import Iterator
@@ -8,23 +9,21 @@ from typing import NamedTuple
 
 from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredSchedule
-from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import seen
-from kubefolio.facts.reference import Audience, Cron, Gap, Line, Moment, Term
+from kubefolio.facts.reference import Audience, Cron, Line, Moment, Term
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS
+from kubefolio.integrations.shared.cron import split_zone
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.schedules import Schedule
 from kubefolio.model.data.backups import find_backups
-from kubefolio.model.reference.cron import split_zone, word_cron
+from kubefolio.model.reference.cron import word_cron
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.scope import Scope, Subject
 from kubefolio.model.reference.volumes import describe_store, index_claim_users
 from kubefolio.model.status.last_run import find_last_run
 from kubefolio.model.verdict import NotKnown
-from kubefolio.model.zones import has_only_git
 
 _COUNTS = {
     "last": mark("The last {0}"),
@@ -102,41 +101,31 @@ def _describe_declared(declared: DeclaredSchedule) -> Schedule:
     )
 
 
-def _list_unread(facts: FactSet) -> Iterator[Gap]:
-    declared = [each.backups for each in seen(facts.declared_applications) if not isinstance(each.backups, Missing)]
-    in_git = {backup.tool for backups in declared for backup in backups}
-    if has_only_git(facts):
-        details = (rendered for each in seen(facts.declared_applications) for rendered in each.details)
-        in_git -= {schedule.tool for rendered in details for schedule in rendered.schedules}
-    for tool in INTEGRATIONS:
-        is_installed = any(not isinstance(reading.value, Missing) for reading in pick(facts, tool.backup_fields))
-        if tool.unread_schedules and (is_installed or tool.name in in_git):
-            yield Gap(f"{tool.unread_schedules} ({tool.name})", "undecidable")
-
-
 def _read_name(entry: _Entry) -> Iterator[Line]:
     yield show(entry.subject.name)
     task = entry.schedule.task or entry.schedule.source.kind
     tool = task.removesuffix(" backup")
     yield remark("" if tool == task else mark("{0} backup"), Term(tool))
     if entry.schedule.store:
-        yield from describe_store(entry.schedule.store)
+        yield from describe_store(entry.schedule.store, entry.schedule.source.namespace)
 
 
 def _read_when(entry: _Entry) -> Iterator[Line]:
     schedule = entry.schedule
-    zone, cron = ("", schedule.cron) if schedule.has_seconds else split_zone(schedule.cron)
+    zone, cron = split_zone(schedule.cron) if schedule.dialect.has_zone_prefix else ("", schedule.cron)
     if schedule.is_paused:
         yield say(mark("Paused"))
     if schedule.is_rejected:
         yield say(mark("Rejected by its controller"))
     if not cron:
         return
-    words = word_cron(cron, has_seconds=schedule.has_seconds)
+    words = word_cron(cron, dialect=schedule.dialect)
     if words:
         yield words
-    form = mark("{0}, seconds first") if schedule.has_seconds and not cron.startswith("@") else ""
+    form = mark("{0}, seconds first") if schedule.dialect.has_seconds and not cron.startswith("@") else ""
     yield Line((Cron(cron),), form, is_remark=bool(words))
+    if schedule.jitter:
+        yield remark(mark("up to {0} min later"), math.ceil(schedule.jitter.total_seconds() / 60))
     if known_zone := zone or schedule.time_zone:
         yield remark("", Term(known_zone))
     elif schedule.time_zone is not None:
@@ -179,7 +168,6 @@ LISTING = Listing[_Entry](
     newer_details=mark("The snapshot didn't record time zones, retention, most last successes or VolSync's schedules."),
     fields=("cron_jobs", *(field for tool in INTEGRATIONS for field in tool.schedule_fields)),
     list_entries=_list_entries,
-    list_unread=_list_unread,
     columns=(
         Column("name", mark("Schedule"), _read_name),
         Column("when", mark("When"), _read_when),

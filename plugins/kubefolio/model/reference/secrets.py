@@ -97,8 +97,8 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
     for_stores = defaultdict[Key, dict[Key, Line]](dict)
     for owner, store in list_stores(scope.facts):
         line = Line((Term(owner.kind), owner.name), mark("{0} {1}, for backups"), audience="private")
-        for secret in store.secrets:
-            for_stores["Secret", owner.namespace, secret][owner.kind, owner.namespace, owner.name] = line
+        for namespace, secret in store.locate_secrets(owner.namespace):
+            for_stores["Secret", namespace, secret][owner.kind, owner.namespace, owner.name] = line
     secret_stores = seen(scope.facts.secret_stores, scope.facts.cluster_secret_stores)
     for user, login in list_store_logins(scope.facts, secret_stores):
         for_stores[login][user] = Line((Term(user[0]), user[2]), mark("{0} {1}, to sign in"), audience="private")

@@ -28,6 +28,8 @@ class Coverage:
     """The time that matters, such as that of the last backup or the next renewal."""
     gap: Missing | None = None
     """Why more objects may exist than were counted; only set if that alone lowers `works` to `partly`."""
+    outdated: int = 0
+    """How many of the covered may have lost their cover since; only set if that alone lowers `works` to `partly`."""
 
     @property
     def lacking(self) -> int:

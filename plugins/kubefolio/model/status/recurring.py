@@ -1,14 +1,14 @@
 """Failures that a single moment hides: crashes and evictions that recur, and schedules that pass without a success.
 
-A schedule is never overdue if it names months, or uses `@every` with anything but whole hours.
+A schedule that can't be read is never overdue.
 """
 
-import re
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod, Workload
+from kubefolio.integrations.shared.cron import STANDARD, Dialect, find_longest_wait
 
 _REPEATS = 3
 """So many restarts or schedules are no accident."""
@@ -16,14 +16,6 @@ _RECOVERY = timedelta(minutes=10)
 """After so long without a crash, the kubelet forgets a container's back-off."""
 _HOUR = timedelta(hours=1)
 _DAY = timedelta(days=1)
-_SHORTHANDS = {
-    "@hourly": "0 * * * *",
-    "@daily": "0 0 * * *",
-    "@midnight": "0 0 * * *",
-    "@weekly": "0 0 * * 0",
-    "@monthly": "0 0 1 * *",
-}
-_STEP = re.compile(r"[*?](?:/(\d{1,2}))?")
 
 
 def is_in_crash_loop(pod: Pod, now: datetime | None) -> bool:
@@ -69,28 +61,12 @@ def is_overdue(cron_job: Workload, completed: Sequence[Workload], now: datetime 
     return has_missed_runs(cron_job.schedule, since, now)
 
 
-def has_missed_runs(schedule: str, since: datetime, now: datetime | None) -> bool:
-    """Return whether a cron schedule has come round several times since a moment."""
-    interval = _bound_interval(schedule)
-    return bool(now and interval and now - since > _REPEATS * interval + _HOUR)
+def has_missed_runs(schedule: str, since: datetime, now: datetime | None, dialect: Dialect = STANDARD) -> bool:
+    """Return whether a cron schedule has come round several times since a moment, and its last run had an hour."""
+    wait = find_longest_wait(schedule, _REPEATS, dialect)
+    return bool(now and wait and now - since > wait + _HOUR)
 
 
-def _bound_interval(schedule: str) -> timedelta | None:
-    """Return the usual longest time between two runs of a cron schedule; None if it names months, or can't be read."""
-    match _SHORTHANDS.get(schedule, schedule).split():
-        case ["@every", span] if hours := re.fullmatch(r"(\d{1,5})h(?:0m(?:0s)?)?", span):
-            return int(hours[1]) * _HOUR
-        case [*_zone, minute, hour, day, "*" | "?", weekday]:
-            if day not in ("*", "?", "*/1"):
-                return _count_step(day, otherwise=31) * _DAY
-            if weekday not in ("*", "?"):
-                return 7 * _DAY
-            if hour not in ("*", "?"):
-                return _count_step(hour, otherwise=24) * _HOUR
-            return timedelta(minutes=_count_step(minute, otherwise=60))
-    return None
-
-
-def _count_step(field: str, *, otherwise: int) -> int:
-    step = _STEP.fullmatch(field)
-    return int(step[1] or 1) if step else otherwise
+def can_miss_runs(schedule: str, dialect: Dialect = STANDARD) -> bool:
+    """Return whether a cron schedule can be read, and ever comes round."""
+    return find_longest_wait(schedule, _REPEATS, dialect) is not None

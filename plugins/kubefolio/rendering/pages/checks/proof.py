@@ -37,7 +37,10 @@ class Proof:
     @property
     def is_partly_verified(self) -> bool:
         """Return whether it covers all the objects that could be checked, while others couldn't be."""
-        return self.state == "partly" and bool(self.coverage and self.coverage.unknown and not self.coverage.lacking)
+        coverage = self.coverage
+        if self.state != "partly" or coverage is None:
+            return False
+        return bool(coverage.unknown or coverage.outdated) and not coverage.lacking
 
     @classmethod
     def of(cls, coverage: Coverage, how: Markup, step: Note | None = None) -> Proof:

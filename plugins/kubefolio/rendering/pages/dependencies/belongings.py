@@ -8,8 +8,6 @@ from markupsafe import Markup
 from kubefolio.core.language import mark, tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
-from kubefolio.model.data.backups import list_stores
-from kubefolio.model.data.declared_backups import list_declared_backups, name_backup_tool
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.dependencies.prerequisites import list_by_hand, list_early_kinds
 from kubefolio.model.dependencies.rebuild import (
@@ -24,6 +22,7 @@ from kubefolio.model.dependencies.secret_supply import StoreAccess, list_supplie
 from kubefolio.model.ownership import Key
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.dependencies.data import list_backup_access
 from kubefolio.rendering.pages.parts import format_chart, join_known
 
 _MAX_NAMED = 60
@@ -64,8 +63,8 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
         yield from starmap(name, _list_keys(world))
     elif world.site.shows_audit:  # these are protections
         yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
-    if tools := _list_backup_tools(world):
-        yield name(tr("Access to the backups of {tools}", tools=", ".join(tools)), _name_stores(world))
+    for tools, stores in list_backup_access(world):
+        yield name(tr("Access to the backups of {tools}", tools=tools), stores)
     if by_hand := list_by_hand(world.facts) if world.site.is_private else []:
         names = (f"{_qualify(secret.key)} ({tr(_PURPOSES[secret.purpose])})" for secret in by_hand)
         yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), names)
@@ -137,20 +136,3 @@ def _name_roots(world: World) -> Iterator[str]:
     for name, sources in list_root_generators(world.facts):
         places = (join_known(each.repository, each.revision) for each in sources if each.path)
         yield from (f"ApplicationSet {name} ({place})" for place in places)
-
-
-def _name_stores(world: World) -> Iterator[str]:
-    for owner, store in list_stores(world.facts):
-        secrets = (f"Secret {owner.namespace}/{secret}" for secret in store.secrets)
-        details = join_known(store.endpoint, *secrets)
-        yield f"{store.address} ({details})" if store.address and details else store.address or details
-
-
-def _list_backup_tools(world: World) -> list[str]:
-    tools: set[str] = set()
-    for application in world.application_pages:
-        if not world.has_cluster:
-            tools.update(map(name_backup_tool, list_declared_backups(world.facts, application)))
-        for claim in application.claims:
-            tools.update(copy.tool for copy in world.storage.backups.answer(claim).copies)
-    return sorted(tools)

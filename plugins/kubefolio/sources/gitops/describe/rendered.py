@@ -15,16 +15,16 @@ from kubefolio.facts.security import SecretStore
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.values import mapping, mappings, text
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
+from kubefolio.integrations import KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
+from kubefolio.integrations.shared.charts import Release
 from kubefolio.integrations.shared.manifest import parse_manifest
 from kubefolio.sources.gitops.describe import volumes
 from kubefolio.sources.gitops.describe.network import Place
-from kubefolio.sources.gitops.describe.storage import to_manifest
 from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _KINDS = {(group, kind.name): kind for kind in KINDS if kind.field in OBJECT_FIELDS for group in kind.groups}
-_WITH_SCHEDULES = [tool for tool in INTEGRATIONS if tool.unread_schedules]
 
 
 def read_rendered(build: Build, place: Place) -> Rendered:
@@ -46,11 +46,9 @@ def read_rendered(build: Build, place: Place) -> Rendered:
             claims = _list_created_claims(obj, place)
             facts["volume_claims"] += claims
             files += [(text("PersistentVolumeClaim"), claim.namespace, claim.name, text(obj.file)) for claim in claims]
-    for obj, namespace in _list_embedded_stores(build, place):
+    for obj, namespace in (*_list_embedded_stores(build, place), *_list_backup_stores(build, place)):
         kind = _KINDS[obj.group, obj.kind]
         facts[kind.field].append(_parse(kind, obj, namespace, is_autoscaled=False))
-    manifests = [to_manifest(obj, place) for obj in objects if "." in obj.group]
-    facts["schedules"] = [schedule for tool in _WITH_SCHEDULES for schedule in tool.declare_schedules(manifests)]
     unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # remote bases of CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
@@ -65,6 +63,19 @@ def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str
             kind = _KINDS.get((obj.group, obj.kind))
             if kind and kind.fact is SecretStore:
                 yield obj, place.of_chart(chart).of(obj).namespace
+
+
+def _list_backup_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+    """Yield the backup stores that only the values of a chart have. Even a rendered chart may leave one to its pods."""
+    releases = [(chart.name, as_release(chart, chart.namespace or place.namespace)) for chart in build.unrendered]
+    for name in sorted({str(chart.name) for chart in build.charts} - {chart.name for chart in build.unrendered}):
+        releases += [(name, Release(mapping(values), place.namespace, "")) for values in build.values]
+    for name, release in releases:
+        for body in find_chart(name).list_backup_stores(release):
+            store = Obj(body, "", 0)
+            is_rendered = not release.full_name and any(obj.kind == store.kind for obj in build.objects)
+            if not is_rendered:
+                yield store, store.namespace or release.namespace
 
 
 def _name_autoscaled(objects: list[Obj]) -> set[str]:

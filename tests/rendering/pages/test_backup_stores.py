@@ -1,0 +1,176 @@
+"""The first step of a rebuild names each backup's store and the Secret that opens it, also from Git alone."""
+
+import re
+
+import pytest
+
+from benchmarks.facts import read_objects
+from kubefolio.facts.snapshot import encode_snapshot
+from tests.model.backup_lives import Life, find_night
+from tests.model.backup_objects import CNPG, KOPIUR, k8up, volume
+from tests.model.manifests import deployment, thing
+from tests.privacy import public
+from tests.rendering.pages.rendered import read_texts
+from tests.rendering.pages.test_lists import OPEN, read_git, read_rows, wiki
+from tests.rendering.pages.test_restoring import render_pages
+
+KEY = {"name": "attic-login", "key": "id"}
+PASSWORD = {"name": "attic-password", "key": "password"}
+BARMAN = {"destinationPath": "s3://attic/", "endpointURL": "https://s3.lan", "s3Credentials": {"accessKeyId": KEY}}
+PLUGIN = {"parameters": {"barmanObjectName": "main", "serverName": "attic-v2"}}
+LOCATION = {"provider": "aws", "objectStorage": {"bucket": "attic"}}
+
+
+def repository(kind="Repository", password=PASSWORD, **backend):
+    place = "docs/main" if kind == "Repository" else "/main"
+    return thing(KOPIUR, kind, place, {"backend": backend, "encryption": {"passwordSecretRef": password}})
+
+
+def volsync(**mover):
+    return [thing("volsync.backube/v1alpha1", "ReplicationSource", "docs/pages", {"sourcePVC": "pages", **mover})]
+
+
+def schedule(shared, **backup):
+    spec = {"backend": shared | {"repoPasswordSecretRef": PASSWORD}, "backup": {"schedule": "@daily", **backup}}
+    return [thing("k8up.io/v1", "Schedule", "docs/nightly", spec)]
+
+
+def velero_server():
+    server = deployment("docs/velero", "velero/velero:v1.16.0")
+    pod = server["spec"]["template"]["spec"]
+    pod["containers"][0] |= {"name": "velero", "volumeMounts": [{"name": "cloud", "mountPath": "/credentials"}]}
+    pod["volumes"] = [{"name": "cloud", "secret": {"secretName": "attic-login"}}]
+    return server
+
+
+STORES = {
+    "kopiur: attic/lab (s3.lan, Secret docs/attic-login, Secret docs/attic-password)": [
+        repository(s3={"bucket": "attic", "prefix": "lab", "endpoint": "s3.lan", "auth": {"secretRef": KEY}})
+    ],
+    "kopiur: /attic (nas, Secret vault/attic-password)": [
+        repository(
+            "ClusterRepository",
+            PASSWORD | {"namespace": "vault"},
+            filesystem={"path": "/repo", "volume": {"nfs": {"server": "nas", "path": "/attic"}}},
+        )
+    ],
+    "kopiur: /repo (PVC attic, Secret docs/attic-password, Secret ops/attic-password)": [
+        repository("ClusterRepository", filesystem={"path": "/repo", "volume": {"pvc": {"name": "attic"}}}),
+        thing(KOPIUR, "SnapshotPolicy", "docs/pages", {"repository": {"kind": "ClusterRepository", "name": "main"}}),
+        deployment("ops/kopiur", "ghcr.io/home-operations/kopiur-controller:0.9.0"),
+    ],
+    "kopiur: attic:lab (Secret docs/attic-login, Secret docs/attic-password)": [
+        repository(rclone={"remotePath": "attic:lab", "configSecretRef": KEY})
+    ],
+    "VolSync: Secret docs/attic-restic": volsync(restic={"repository": "attic-restic"}),
+    "VolSync: Secret docs/attic-kopia": volsync(kopia={"repository": "attic-kopia"}),
+    "VolSync: attic/lab (Secret docs/attic-login)": volsync(
+        rclone={"rcloneConfig": "attic-login", "rcloneDestPath": "attic/lab"}
+    ),
+    "VolSync: attic.lan (Secret docs/attic-login)": volsync(
+        rsyncTLS={"address": "attic.lan", "keySecret": "attic-login"}
+    ),
+    "K8up: s3:https://s3.lan/attic (Secret docs/attic-login, Secret docs/attic-password)": schedule(
+        {"s3": {"endpoint": "https://s3.lan", "bucket": "attic", "accessKeyIDSecretRef": KEY}}
+    ),
+    "K8up: b2:attic:lab (Secret docs/attic-login)": schedule(
+        {"gcs": {"bucket": "other"}}, backend={"b2": {"bucket": "attic", "path": "lab", "accountKeySecretRef": KEY}}
+    ),
+    "K8up: Secret docs/attic-password": schedule({}),
+    "Velero: attic (aws, Secret docs/attic-own)": [
+        thing("velero.io/v1", "BackupStorageLocation", "docs/a", LOCATION | {"credential": {"name": "attic-own"}}),
+        velero_server(),
+    ],
+    "Velero: attic (aws, Secret docs/attic-login)": [
+        thing("velero.io/v1", "BackupStorageLocation", "docs/a", LOCATION),
+        velero_server(),
+    ],
+    "Longhorn: s3://attic@eu/ (Secret docs/attic-login)": [
+        thing(
+            "longhorn.io/v1beta2",
+            "BackupTarget",
+            "docs/default",
+            {"backupTargetURL": "s3://attic@eu/", "credentialSecret": "attic-login"},
+        )
+    ],
+    "CloudNativePG: s3://attic/ (https://s3.lan, serverName db, Secret docs/attic-login)": [
+        thing(CNPG, "Cluster", "docs/db", {"backup": {"barmanObjectStore": BARMAN}})
+    ],
+    "CloudNativePG: s3://attic/ (https://s3.lan, serverName attic-v2, Secret docs/attic-login)": [
+        thing(CNPG, "Cluster", "docs/db", {"plugins": [PLUGIN]}),
+        thing("barmancloud.cnpg.io/v1", "ObjectStore", "docs/main", {"configuration": BARMAN}),
+    ],
+}
+
+
+def read_access(facts):
+    lines = read_texts(render_pages(facts)["dependencies"], ".kf-rebuild__first p")
+    prefix = "Access to the backups of "
+    return [line.removeprefix(prefix) for line in lines if line.startswith(prefix)]
+
+
+@pytest.mark.parametrize("expected", STORES)
+def test_a_cluster_and_git_alone_name_the_same_store_and_secrets_only_in_private(expected, tmp_path):
+    objects = [*wiki(), *STORES[expected]]
+    for facts in (read_objects(objects), read_git(tmp_path, {"apps/wiki/all.yaml": objects})):
+        assert read_access(facts) == [expected]
+        published = encode_snapshot(public(facts, gaps="publish", **OPEN))
+        # A serverName is a name like its Cluster's, and the published lists name the Secrets that pods mount.
+        assert not re.search(b"attic(?!-v2|-login)" if len(STORES[expected]) > 1 else b"attic", published)
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "expected"),
+    [
+        (
+            "velero",
+            {
+                "credentials": {"existingSecret": "cloud"},
+                "configuration": {
+                    "backupStorageLocation": [
+                        {"provider": "aws", "bucket": "attic", "config": {"s3Url": "https://s3.lan"}},
+                        {"name": "far", "provider": "gcp", "bucket": "barn", "credential": KEY},
+                    ]
+                },
+            },
+            "Velero: attic (https://s3.lan, Secret ops/cloud), barn (gcp, Secret ops/attic-login)",
+        ),
+        (
+            "velero",
+            {"configuration": {"provider": "aws", "backupStorageLocation": {"bucket": "attic", "prefix": "lab"}}},
+            "Velero: attic/lab (aws, Secret ops/velero)",
+        ),
+        (
+            "longhorn",
+            {"defaultBackupStore": {"backupTarget": "s3://attic@eu/", "backupTargetCredentialSecret": "cloud"}},
+            "Longhorn: s3://attic@eu/ (Secret ops/cloud)",
+        ),
+        ("longhorn", {"defaultSettings": {"backupTarget": "nfs://nas:/attic"}}, "Longhorn: nfs://nas:/attic"),
+        (
+            "cluster",
+            {"cluster": {"instances": 1}, "backups": {"enabled": True, "s3": {"bucket": "attic"}}},
+            "CloudNativePG: s3://attic/ (serverName cluster, Secret ops/cluster-backup-s3-creds)",
+        ),
+    ],
+)
+def test_the_values_of_a_chart_name_a_store(chart, values, expected, tmp_path):
+    spec = {"chart": {"spec": {"chart": chart}}, "values": values}
+    release = thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", f"ops/{chart}", spec)
+    assert read_access(read_git(tmp_path, {"apps/tool/release.yaml": [release]})) == [expected]
+
+
+def test_a_snapshot_names_the_repository_that_k8up_has_in_its_own_settings():
+    assert read_access(read_objects([*wiki(), *volume(), *k8up("https://s3.lan")])) == ["K8up: s3:https://s3.lan/b"]
+
+
+def test_only_a_private_row_has_the_access_mode():
+    facts = read_objects(Life("kopiur", ["good"]).list_objects())
+    assert "ReadWriteOnce" in str(read_rows(facts, "volumes"))
+    assert "ReadWriteOnce" not in str(public(facts, gaps="publish", **OPEN).reference)
+
+
+@pytest.mark.parametrize("tool", ["Velero", "CloudNativePG"])
+def test_a_row_says_since_when_the_runs_fail(tool):
+    facts = read_objects(Life(tool, ["failed", "this", "failed", "good", "failed"]).list_objects())
+    assert f"its runs have failed since {find_night(2):%-d %b}" in str(read_rows(facts, "volumes"))
+    assert "failed since" not in str(public(facts, gaps="publish", **OPEN).reference)
