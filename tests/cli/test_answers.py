@@ -1,4 +1,4 @@
-"""`init` is answered in every combination, for seeded layouts of gateways. No page may contradict an answer."""
+"""The list of ways in is ticked in every combination, for seeded layouts. No page may contradict the last answer."""
 
 import re
 from itertools import product
@@ -7,12 +7,13 @@ from random import Random
 import pytest
 import yaml
 
-from kubefolio.cli.advice.exposure import ask_exposure, can_ask
+from kubefolio.cli.setup.exposure_list import can_ask
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
+from tests.cli.ticking import read_rows, tick, type_lines
 from tests.model.manifests import deployment, service, thing
-from tests.model.reach import API, HOME, TUNNEL, balancer, cluster, gateway, ingress
+from tests.model.reach import API, HOME, HOST, PUBLIC, TUNNEL, balancer, cluster, gateway, ingress, shop
 from tests.model.reach.test_git import application, read
 from tests.privacy import public
 from tests.rendering.single_cluster import render
@@ -20,6 +21,7 @@ from tests.scenarios import SITE
 from tests.sources.gitops.conftest import write
 
 NAMES = ("gitea", "immich", "jellyfin")
+ZONES = {True: "internet", False: "network"}
 ENTRANCES = (
     "class/traefik",
     "class/nginx",
@@ -53,87 +55,256 @@ def read_from_git(folder, objects_by_name):
     return read(write(folder / "infra", {name: yaml.safe_dump_all(objects) for name, objects in files.items()}))
 
 
-def answer(facts, answers, capsys):
-    """Return the facts after these answers by entrance, and all that was said."""
-    said = []
-
-    def ask(*_):
-        said.append(capsys.readouterr().err)
-        return answers.get(re.findall(r"Does the internet reach .*?(\S+)\?", said[-1])[-1], "")
-
-    facts = state_exposure(facts, ask_exposure(facts, ask))
-    return facts, "".join([*said, capsys.readouterr().err])
+def on_nodes(name, *, host_network=False):
+    """Return a Deployment with a host port, or on the host network."""
+    workload = deployment(f"{name}/{name}")
+    pod = workload["spec"]["template"]["spec"]
+    pod["hostNetwork"] = host_network
+    pod["containers"][0]["ports"] = [] if host_network else [{"containerPort": 3478, "hostPort": 3478}]
+    return workload
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("seed", range(12))
-def test_no_page_contradicts_an_answer(seed, tmp_path, capsys):
+def build_edge(*others):
+    return [gateway(address="10.0.0.1", name="external"), gateway(address="10.0.0.2", name="internal"), *others]
+
+
+def combine(folder, objects_by_name, *, is_git):
+    if is_git:
+        return read_from_git(folder, objects_by_name)
+    return cluster(*(each for objects in objects_by_name.values() for each in objects))
+
+
+def draw_layout(dice, *, is_git):
+    """Return the objects of three applications with routes, of one with a port, and of what stands before them."""
+    entrances = [*ENTRANCES, *[OF_CHART] * is_git]
+    objects = {name: expose(name, dice.choice(entrances), dice.choice(("websecure", "street"))) for name in NAMES}
+    twist = dice.choice(("split DNS", "wildcard", "no host", "none"))
+    if twist != "none":
+        objects["gitea"] = expose("gitea", ENTRANCES[-2])
+        spec = objects["gitea"][-1]["spec"]
+        spec["hostnames"] = {"wildcard": ["*.example.org"], "no host": []}.get(twist, spec["hostnames"])
+        spec["parentRefs"] += [{"namespace": "edge", "name": "internal"}] * (twist == "split DNS")
+    objects["plex"] = dice.choice(
+        (
+            [deployment("plex/plex"), balancer("plex/plex", HOME)],
+            [deployment("plex/plex"), service("plex/plex", type="NodePort")],
+            [on_nodes("plex")],
+            [on_nodes("plex", host_network=True)],
+        )
+    )
+    traefik = balancer("traefik/traefik", HOME, ports={"websecure": 443, "street": 8444})
+    objects["edge"] = build_edge(*dice.choice(([], [TUNNEL])), *dice.choice(([], [traefik])))
+    return objects
+
+
+def is_gateway(words):
+    return words.startswith(("Gateway ", "IngressClass ", "Traefik entry point "))
+
+
+def name_owner(words):
+    """Return the application behind a row. Only Gitea's route may have a wildcard."""
+    return next((name for name in (*NAMES, "plex") if name in words), "gitea" if "*" in words else "")
+
+
+def answer_with(facts, wanted, *, by_gateway):
+    """Return the facts and the confirmed rows, after bringing each row's tick to what's wanted for its number."""
+
+    def tick_full_gateways(rows):
+        starts = [number for number, _, words in rows if is_gateway(words)]
+        numbers = []
+        for start in starts if by_gateway else ():
+            end = next(number for number, _, words in rows[start:] if number not in wanted or "plex" in words)
+            if rows[start - 1][1] == " " and all(wanted[number] for number in range(start + 1, end)):
+                numbers.append(start)
+        return " ".join(map(str, numbers)) or "0"
+
+    def tick_the_rest(rows):
+        wrong = [number for number, box, _ in rows if number in wanted and wanted[number] != (box == "x")]
+        return " ".join(map(str, wrong)) or "0"
+
+    facts, shown = type_lines(facts, tick_full_gateways, tick_the_rest, "ok")
+    return facts, read_rows(shown)
+
+
+def assert_agrees(facts, rows, *, reads_pages):
+    is_public = dict.fromkeys((*NAMES, "plex"), False)
+    paths = {each.name: each.ways for each in applications(facts)}
+    entrance = ""
+    for _, box, words in rows:
+        if is_gateway(words):
+            entrance = words.split()[-1]
+        elif name := name_owner(words):
+            is_public[name] |= box == "x"
+            own = [way for way in paths[name] if way.through and (name == "plex" or way.entrance == entrance)]
+            assert {way.zone for way in own} == {ZONES[box == "x"]}, (words, facts.exposure)
+    pages = {file.path: str(file.content) for file in render(public(facts), SITE)} if reads_pages else {}
+    for name, expected in is_public.items() if pages else ():
+        text = " ".join(re.sub(r"<[^>]+>", " ", pages[f"applications/{name}/index.md"]).split())
+        assert f"Reachable from {'The internet' if expected else 'Private network'}" in text
+        assert expected or "The internet" not in text
+
+
+@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 24))])
+def test_no_page_contradicts_the_last_of_two_answers(seed, tmp_path):
     dice = Random(seed)  # noqa: S311
-    is_git = seed % 2
-    layout = dict(zip(NAMES, dice.sample([*ENTRANCES, *[OF_CHART] * is_git], 3), strict=True))
-    objects = {name: expose(name, entrance, dice.choice(("websecure", "street"))) for name, entrance in layout.items()}
-    objects["edge"] = [
-        gateway(address=f"10.0.0.{at}", name=name) for at, name in enumerate(("external", "internal"), 1)
-    ]
-    objects["edge"] += dice.choice(([], [TUNNEL]))
-    objects["edge"] += dice.choice(([], [balancer("traefik/traefik", HOME, ports={"websecure": 443, "street": 8444})]))
-    every = [each for group in objects.values() for each in group]
-    unanswered = read_from_git(tmp_path, objects) if is_git else cluster(*every)
-    for number, words in enumerate(product(("yes", "no", "", "*.example.org"), repeat=3)):
-        answers = dict(zip(layout.values(), words, strict=True))
-        facts, said = answer(unanswered, answers, capsys)
-        zones = {each.name: each.zone for each in applications(facts)}
-        pages = {file.path: file.content for file in render(public(facts), SITE)} if (number + seed) % 7 == 0 else {}
-        for name, entrance in layout.items():
-            assert f"through {entrance}?" in said
-            assert zones[name] == {"": zones[name], "no": "network"}.get(answers[entrance], "internet"), answers
-            if pages and not answers[entrance] and "*.example.org" not in words:
-                assert "Stated by the owner" not in str(pages[f"applications/{name}/index.md"]), answers
-
-
-@pytest.mark.parametrize(("section", "conflicts"), [("street", False), ("websecure", True)])
-def test_only_answers_about_one_port_conflict(section, conflicts, tmp_path, capsys):
-    objects = {"gitea": expose("gitea", OF_CHART, section), "immich": expose("immich", "entrypoint/websecure")}
-    facts, said = answer(read_from_git(tmp_path, objects), {OF_CHART: "yes", "entrypoint/websecure": "no"}, capsys)
-    assert [each.zone for each in applications(facts)] == ["internet", "network"]
-    assert ("Two answers conflict" in said) == conflicts
-
-
-def test_the_hosts_that_an_answer_leaves_out_stay_private(tmp_path, capsys):
-    objects = {name: expose(name, OF_CHART if name == "gitea" else "entrypoint/websecure") for name in NAMES}
-    answers = {OF_CHART: "yes", "entrypoint/websecure": "immich.example.org"}
-    facts, said = answer(read_from_git(tmp_path, objects), answers, capsys)
-    assert [each.zone for each in applications(facts)] == ["internet", "internet", "network"]
-    assert "Your no is kept for jellyfin.example.org" in said
-
-
-def test_a_host_that_was_typed_stays_public_and_init_says_so(tmp_path, capsys):
-    objects = {"gitea": expose("gitea", "class/nginx"), "immich": expose("immich", "class/traefik")}
-    answers = {"class/nginx": "gitea.example.org immich.example.org", "class/traefik": "no"}
-    facts, said = answer(read_from_git(tmp_path, objects), answers, capsys)
-    assert [each.zone for each in applications(facts)] == ["internet", "internet"]
-    assert "Your yes is kept for immich.example.org" in said
-    assert "Your no" not in said
+    is_git = bool(seed % 2)
+    unanswered = combine(tmp_path, draw_layout(dice, is_git=is_git), is_git=is_git)
+    rows = read_rows(type_lines(unanswered)[1])
+    numbers = [number for number, _, words in rows if not is_gateway(words) and name_owner(words)]
+    assert {name_owner(words) for _, _, words in rows} >= {*NAMES, "plex"}
+    combinations = [dict(zip(numbers, ticks, strict=True)) for ticks in product((False, True), repeat=len(numbers))]
+    seconds = dice.sample(combinations, len(combinations))
+    for position, pair in enumerate(zip(combinations, seconds, strict=True)):
+        facts = unanswered
+        for wanted in pair:
+            facts, confirmed = answer_with(facts, wanted, by_gateway=dice.random() < 0.5)
+            assert {number: box == "x" for number, box, _ in confirmed if number in wanted} == wanted
+            assert_agrees(facts, confirmed, reads_pages=seed > 1 and position % 8 == seed % 8)
+            assert [row[:2] for row in read_rows(type_lines(facts)[1])] == [row[:2] for row in confirmed]
 
 
 @pytest.mark.parametrize("is_git", [False, True])
 @pytest.mark.parametrize("tunnels", [[], [TUNNEL]])
-@pytest.mark.parametrize("yes", ["yes", "gitea.example.org", "*.example.org"])
-def test_the_private_gateway_of_a_public_host_stays_private(yes, tunnels, is_git, tmp_path, capsys):
-    external, internal = ENTRANCES[-2:]
-    objects = {"gitea": expose("gitea", external), "immich": expose("immich", internal)}
-    objects["gitea"][-1]["spec"]["parentRefs"] += objects["immich"][-1]["spec"]["parentRefs"]
-    objects["edge"] = [gateway(address="10.0.0.1", name="external"), gateway(address="10.0.0.2", name="internal")]
-    objects["edge"] += tunnels
-    every = [each for group in objects.values() for each in group]
-    unanswered = read_from_git(tmp_path, objects) if is_git else cluster(*every)
-    facts, _ = answer(unanswered, {external: yes, internal: "no"}, capsys)
-    zones = {(each.name, way.entrance, way.zone) for each in applications(facts) for way in each.ways if way.hosts}
-    assert zones == {
-        ("gitea", "edge/external", "internet"),
-        ("gitea", "edge/internal", "network"),
-        ("immich", "edge/internal", "network"),
-    }
+@pytest.mark.parametrize(
+    "later",
+    [
+        expose("later", "gateway/edge/external"),
+        expose("later", "gateway/edge/third"),
+        [deployment("later/later"), balancer("later/later", HOME)],
+        [on_nodes("later")],
+    ],
+    ids=["host beside a ticked one", "gateway", "load balancer", "host port"],
+)
+def test_a_later_way_in_is_not_known_and_is_marked_as_new(later, tunnels, is_git, tmp_path):
+    objects = {name: expose(name, "gateway/edge/external") for name in NAMES}
+    objects["plex"] = [on_nodes("plex"), balancer("plex/plex", HOME)]
+    objects["edge"] = build_edge(gateway(address="10.0.0.3", name="third"), *tunnels)
+    saved = tick(combine(tmp_path / "before", objects, is_git=is_git), "gitea.example.org").exposure
+    facts = state_exposure(combine(tmp_path / "after", objects | {"later": later}, is_git=is_git), saved)
+    zones = {each.name: each.zone for each in applications(facts)}
+    assert [zones[name] for name in ("gitea", "immich", "plex", "later")] == [
+        "internet",
+        "network",
+        "network",
+        "unknown",
+    ]
+    (new,) = (words for _, _, words in read_rows(type_lines(facts)[1]) if "new)" in words)
+    assert "later" in new
+
+
+@pytest.mark.parametrize(
+    "lines", [[""], ["q"], ["1", "q"], ["1"], ["1", "1", ""], ["yes", "0", "9", "3-1", "1 x", ""], []]
+)
+def test_nothing_is_saved_without_a_confirmation(lines):
+    assert type_lines(cluster(TUNNEL, ingress(address=HOME)), *lines)[0].exposure is None
+
+
+@pytest.mark.parametrize(("lines", "zone"), [(["ok"], "network"), (["1", ""], "internet"), (["1-2", "OK"], "internet")])
+def test_enter_confirms_a_change_and_ok_any_list(lines, zone):
+    assert shop(type_lines(cluster(TUNNEL, ingress(address=HOME)), *lines)[0]).zone == zone
+
+
+def test_what_is_proven_to_be_public_stays_ticked_and_gets_no_entry():
+    facts, shown = type_lines(cluster(ingress(), *expose("gitea", "class/traefik")), "1 2", "ok")
+    assert "2 [*] shop.example.com" in shown
+    assert "still ticked: 1, 2." in shown
+    assert shop(facts).zone == "internet"
+    assert (facts.exposure.internet, facts.exposure.network) == ((), ("class/traefik",))
+
+
+def test_there_is_no_list_if_everything_is_proven():
+    assert not can_ask(cluster(ingress()))
+
+
+def test_an_unticked_row_becomes_public_once_an_object_shows_that():
+    saved = tick(cluster(ingress(address=HOME))).exposure
+    assert shop(state_exposure(cluster(ingress(address=PUBLIC)), saved)).zone == "internet"
+
+
+@pytest.mark.parametrize("entry", [HOST, "class/nginx"])
+def test_what_the_owner_closed_by_hand_stays_closed(entry):
+    facts = tick(cluster(ingress(), *expose("gitea", "class/traefik"), network=[entry]), "traefik")
+    assert {each.name: each.zone for each in applications(facts)} == {"shop": "network", "gitea": "internet"}
+
+
+def test_the_ticks_of_a_released_option_are_shown():
+    objects = [each for name in NAMES for each in expose(name, ENTRANCES[-1 if name == "jellyfin" else -2])]
+    facts = cluster(*objects, *build_edge(), internet=["gateway/external"])
+    assert [row[1:] for row in read_rows(type_lines(facts)[1])] == [
+        ("x", "Gateway edge/external"),
+        ("x", "gitea.example.org"),
+        ("x", "immich.example.org"),
+        (" ", "Gateway edge/internal"),
+        (" ", "jellyfin.example.org"),
+    ]
+
+
+def test_no_host_is_saved_where_its_gateway_or_a_tunnel_decides():
+    objects = [*expose("gitea", "class/nginx"), *expose("immich", "class/caddy"), balancer("traefik/traefik", HOME)]
+    objects += [ingress("traefik", HOME, hosts={HOST: "shop", "admin.example.com": "shop"})]
+    facts = tick(cluster(*objects, rules=[{"hostname": HOST, "service": "https://traefik.traefik"}]), "nginx")
+    assert facts.exposure == StatedExposure(("class/nginx",), ("class/caddy",), others="unknown")
+    assert {way.hosts: way.zone for way in shop(facts).ways} == {(HOST,): "internet", ("admin.example.com",): "network"}
+
+
+@pytest.mark.parametrize("tunnels", [[], [TUNNEL]])
+def test_a_gateways_tick_leaves_out_a_host_with_an_allow_list(tunnels):
+    allowed = {"nginx.ingress.kubernetes.io/whitelist-source-range": "10.0.0.0/8"}
+    facts = cluster(ingress("nginx", HOME, allowed), *expose("gitea", "class/nginx"), *tunnels)
+    facts, shown = type_lines(facts, "1", "")
+    assert f"[ ] {HOST} (allow list)" in shown
+    assert [each.zone for each in applications(facts) if each.routes] == ["internet", "network"]
+
+
+def test_a_service_that_a_tunnel_leads_to_is_ticked_on_request_and_can_be_unticked():
+    facts = cluster(TUNNEL, *expose("gitea", "class/nginx"))
+    assert "shop/shop" not in type_lines(facts)[1]
+    facts, _ = type_lines(facts, "s", "4", "")
+    assert shop(facts).zone == "internet"
+    assert shop(tick(facts, "shop/shop")).zone == "inside"
+
+
+def test_many_hosts_fit_the_terminal_in_columns(monkeypatch):
+    monkeypatch.setenv("COLUMNS", "100")
+    _, shown = type_lines(cluster(ingress(address=HOME, hosts={f"app{at}.example.com": "shop" for at in range(120)})))
+    rows = [line for line in shown.splitlines() if "[ ]" in line]
+    assert len(read_rows(shown)) == 121
+    assert len(rows) <= 41
+    assert max(map(len, rows)) <= 100
+
+
+@pytest.mark.parametrize(
+    ("values", "has_ports"),
+    [
+        ({"defaultPodOptions": {"hostNetwork": True}}, True),
+        ({"ports": [{"hostPort": 3478}]}, True),
+        ({"controller": {"hostPort": {"enabled": True}}}, True),
+        ({"hostNetwork": False, "hostPort": {"enabled": False}}, False),
+        ({"exporter": {"enabled": False, "hostNetwork": True}}, False),
+    ],
+)
+def test_the_values_of_an_unrendered_chart_may_open_ports_on_the_nodes(values, has_ports, tmp_path):
+    facts = read(write(tmp_path / "infra", {"gitea.yaml": yaml.safe_dump(application("gitea", **values))}))
+    (gitea,) = applications(facts)
+    assert [(way.through, way.is_guess) for way in gitea.ways] == [("nodes", True)] * has_ports
+
+
+@pytest.mark.parametrize("is_git", [False, True])
+def test_each_workload_with_ports_on_the_nodes_has_its_own_tick(is_git, tmp_path):
+    objects = {"gitea": [on_nodes("gitea")], "immich": [on_nodes("immich", host_network=True)]}
+    facts, shown = type_lines(combine(tmp_path, objects, is_git=is_git), "1", "")
+    assert "1 [x] Deployment gitea/gitea (hostPort 3478)" in shown
+    assert "2 [ ] Deployment immich/immich (hostNetwork)" in shown
+    assert [each.zone for each in applications(public(facts)) if each.has_address] == ["internet", "network"]
+
+
+@pytest.mark.parametrize(("row", "is_stated"), [("websecure", True), ("gitea.example.org", False)])
+def test_a_public_host_is_no_statement_about_its_proxy(row, is_stated):
+    proxy = [deployment("traefik/traefik"), balancer("traefik/traefik", HOME, ports={"websecure": 443})]
+    facts = tick(cluster(*proxy, *expose("gitea", "entrypoint/websecure")), row)
+    assert {each.name for each in applications(facts) if each.zone == "internet"} == {"gitea", "traefik"}
+    pages = {file.path: str(file.content) for file in render(public(facts), SITE)}
+    assert ("Stated by the owner" in pages["applications/traefik/index.md"]) == is_stated
 
 
 def build_split_dns(external_address="10.0.0.1"):
@@ -148,47 +319,6 @@ def list_zones(facts):
     return {way.entrance: way.zone for each in applications(facts) for way in each.ways if way.through}
 
 
-@pytest.mark.parametrize("first", ["gateway/edge/external", "gateway/edge/internal", "these"])
-def test_what_was_skipped_is_asked_again_and_no_answer_is_lost(first, capsys):
-    answers = {"gateway/edge/external": "gitea.example.org", "gateway/edge/internal": "no", "these": "yes"}
-    facts, _ = answer(build_split_dns(), {first: answers.pop(first)}, capsys)
-    facts, said = answer(state_exposure(build_split_dns(), facts.exposure), answers, capsys)
-    assert f"{first}?" not in said
-    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network", "plex/plex": "internet"}
-    assert not facts.exposure.unknown
-
-
-def test_a_later_pattern_does_not_undo_a_no(capsys):
-    external, internal = ENTRANCES[-2:]
-    gateways = [gateway(address="10.0.0.1", name="external"), gateway(address="10.0.0.2", name="internal")]
-    facts = cluster(*expose("gitea", external), *expose("immich", internal), *gateways)
-    facts, _ = answer(facts, {internal: "no"}, capsys)
-    facts, said = answer(facts, {external: "*.example.org"}, capsys)
-    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network"}
-    assert "Your no is kept for immich.example.org" in said
-
-
-def test_a_host_that_one_answer_leaves_out_is_opened_by_a_later_yes(capsys):
-    external = "gateway/edge/external"
-    objects = [*expose("gitea", "class/nginx"), *expose("immich", "class/nginx"), expose("immich", external)[-1]]
-    facts = cluster(*objects, gateway(address="10.0.0.1", name="external"))
-    facts, _ = answer(facts, {"class/nginx": "gitea.example.org"}, capsys)
-    facts, _ = answer(facts, {external: "yes"}, capsys)
-    assert list_zones(facts)["edge/external"] == "internet"
-
-
-def test_a_pattern_does_not_open_a_host_of_two_private_gateways(capsys):
-    immich = expose("immich", "gateway/edge/internal")
-    immich[-1]["spec"]["parentRefs"].append({"namespace": "edge", "name": "vpn"})
-    gateways = [
-        gateway(address=f"10.0.0.{at}", name=name) for at, name in enumerate(("external", "internal", "vpn"), 1)
-    ]
-    answers = {"gateway/edge/external": "*.example.org", "gateway/edge/internal": "no", "gateway/edge/vpn": "no"}
-    facts, said = answer(cluster(*expose("gitea", "gateway/edge/external"), *immich, *gateways), answers, capsys)
-    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": "network", "edge/vpn": "network"}
-    assert "Your no is kept for immich.example.org" in said
-
-
 def test_a_public_host_opens_a_gateway_with_a_public_address():
     stated = StatedExposure(("gitea.example.org",), ("gateway/edge/external",))
     assert list_zones(state_exposure(build_split_dns("8.8.8.8"), stated))["edge/external"] == "internet"
@@ -197,65 +327,6 @@ def test_a_public_host_opens_a_gateway_with_a_public_address():
 def test_a_private_service_does_not_settle_a_skipped_gateway():
     stated = StatedExposure((), ("service/gitea/gitea",), ("gateway/edge/external",))
     assert list_zones(state_exposure(build_split_dns(), stated))["edge/external"] == "unknown"
-
-
-@pytest.mark.parametrize(("word", "zone"), [("yes", "internet"), ("no", "network")])
-def test_a_load_balancer_with_a_private_address_is_asked_about(word, zone, capsys):
-    facts, said = answer(cluster(deployment("plex/plex"), balancer("plex/plex", HOME)), {"these": word}, capsys)
-    assert "service/plex/plex" in said
-    assert {each.name: each.zone for each in applications(facts)}["plex"] == zone
-
-
-@pytest.mark.parametrize(("word", "zone"), [("yes", "internet"), ("no", "network")])
-def test_the_other_entrances_of_a_public_application_are_asked_about(word, zone, tmp_path, capsys):
-    gitea = expose("gitea", "gateway/edge/external")
-    gitea[-1]["spec"]["parentRefs"].append({"namespace": "edge", "name": "internal"})
-    gitea.append(service("gitea/ssh", to="gitea", type="NodePort"))
-    unanswered = state_exposure(read_from_git(tmp_path, {"gitea": gitea}), StatedExposure(("gateway/edge/external",)))
-    facts, _ = answer(unanswered, {"gateway/edge/internal": word, "these": word}, capsys)
-    assert list_zones(facts) == {"edge/external": "internet", "edge/internal": zone, "gitea/ssh": zone}
-    assert not can_ask(facts)
-
-
-def test_a_class_that_the_internet_is_known_to_reach_needs_no_question():
-    assert not can_ask(cluster(ingress(), ingress(address="", place="shop/all", hosts={"*.example.org": "shop"})))
-
-
-@pytest.mark.parametrize(("word", "zone"), [("no", "network"), ("yes", "internet")])
-def test_another_host_at_an_open_class_is_asked_about_by_name(word, zone, capsys):
-    admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
-    facts, said = answer(cluster(ingress(), admin), {"these": word}, capsys)
-    assert "admin.example.com" in said
-    assert "class/nginx" not in said
-    zones = {way.hosts: way.zone for each in applications(facts) for way in each.ways}
-    assert zones == {("shop.example.com",): "internet", ("admin.example.com",): zone}
-
-
-def test_an_allow_list_at_an_open_class_brings_no_question_about_the_class(capsys):
-    admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
-    allowed = {"nginx.ingress.kubernetes.io/whitelist-source-range": "198.51.100.78"}
-    blog = ingress(annotations=allowed, place="blog/blog", hosts={"blog.example.org": "blog"})
-    facts = cluster(ingress(), admin, deployment("blog/blog"), service("blog/blog"), blog)
-    facts, said = answer(facts, {"these": "no"}, capsys)
-    assert "class/nginx" not in said
-    assert "admin.example.com" in facts.exposure.network
-
-
-def test_an_open_class_has_one_question_if_another_application_is_in_doubt(capsys):
-    admin = ingress(address="", place="shop/admin", hosts={"admin.example.com": "shop"})
-    facts, said = answer(cluster(ingress(), admin, *expose("blog", "class/nginx")), {"class/nginx": "no"}, capsys)
-    assert said.count("Does the internet reach") == 1
-    assert facts.exposure.network == ("admin.example.com", "blog.example.org")
-
-
-@pytest.mark.parametrize(("word", "is_stated"), [("yes", True), ("gitea.example.org", False)])
-def test_a_public_host_is_no_statement_about_its_proxy(word, is_stated, capsys):
-    proxy = [deployment("traefik/traefik"), balancer("traefik/traefik", HOME, ports={"websecure": 443})]
-    unanswered = cluster(*proxy, *expose("gitea", "entrypoint/websecure"))
-    facts, _ = answer(unanswered, {"entrypoint/websecure": word}, capsys)
-    assert {each.name for each in applications(facts) if each.zone == "internet"} == {"gitea", "traefik"}
-    pages = {file.path: str(file.content) for file in render(public(facts), SITE)}
-    assert ("Stated by the owner" in pages["applications/traefik/index.md"]) == is_stated
 
 
 def test_a_guessed_route_without_a_gateway_is_not_known(tmp_path):

@@ -11,11 +11,11 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.advice.exposure import ask_exposure, examine_exposure
+from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
-from kubefolio.model.zones import state_exposure
+from tests.cli.ticking import tick
 from tests.forking import forked
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, LAN_ONLY, TRAEFIK, TUNNEL, balancer, cluster, ingress, ingress_route, shop
@@ -34,64 +34,10 @@ def zones(facts):
     return [application.zone for application in applications(facts) if application.routes]
 
 
-def answer(facts, *lines):
-    typed = iter(lines)
-    stated = ask_exposure(facts, lambda *_: next(typed))
-    assert list(typed) == []
-    return state_exposure(facts, stated)
-
-
-@pytest.mark.parametrize(
-    ("lines", "expected"),
-    [
-        (["no", "1"], ["network", "internet"]),
-        (["1", "1"], ["internet", "internet"]),
-        (["'*.example.org',", "n"], ["internet", "network"]),
-        (["entrypoint/websecure"], ["internet", "internet"]),
-        (["All", "yes"], ["internet", "internet"]),
-        (["none", "No"], ["network", "network"]),
-        ([" ", ""], ["unknown", "unknown"]),
-    ],
-)
-@pytest.mark.parametrize("controller", [[TRAEFIK], []], ids=["address", "no address"])
-def test_the_answers_settle_every_route_of_a_shared_port(lines, expected, controller):
-    assert zones(answer(cluster(TUNNEL, *controller, ingress_route(), *BLOG), *lines)) == expected
-
-
-ZONE_BY_ANSWER = {"yes": "internet", "no": "network", "": "unknown"}
-
-
-@pytest.mark.parametrize("second", ZONE_BY_ANSWER)
-@pytest.mark.parametrize("first", ZONE_BY_ANSWER)
-@pytest.mark.parametrize("tunnel", [[TUNNEL], []], ids=["tunnel", "no address"])
-def test_each_class_is_asked_about_once_and_a_skipped_one_stays_unknown(tunnel, first, second):
-    of_blog = ingress("caddy", "10.0.0.9" if tunnel else "", place="blog/blog", hosts={"blog.example.org": "blog"})
-    of_shop = ingress("nginx", HOME if tunnel else "", hosts={HOST: "shop", f"api.{HOST}": "shop"})
-    facts = cluster(*tunnel, *BLOG[:2], of_blog, of_shop)
-    assert zones(answer(facts, first, second)) == [ZONE_BY_ANSWER[first], ZONE_BY_ANSWER[second]]
-
-
-def test_a_yes_about_an_unsorted_host_opens_no_other_host_of_its_class():
-    facts = answer(cluster(*HIDDEN, internet=(), unknown=(HOST,)), "yes")
-    assert zones(facts) == ["network", "internet"]
-    assert facts.exposure.unknown == ()
-
-
-@pytest.mark.parametrize("mistake", ["0", "9", "2-1"])
-def test_a_number_outside_the_list_is_asked_again(mistake, capsys):
-    assert shop(answer(cluster(*HIDDEN), mistake, "2")).zone == "internet"
-    assert f"{mistake} isn't in the list. Choose from 1 to 2" in capsys.readouterr().err
-
-
 def test_the_rest_never_includes_what_a_tunnel_reaches():
     facts = cluster(ingress_route(), *BLOG, rules=[{"hostname": "*.example.com", "service": "https://traefik.traefik"}])
     assert zones(facts) == ["unknown", "internet"]
-    assert zones(answer(facts, "none")) == ["network", "internet"]
-
-
-def test_an_answer_with_one_host_leaves_its_port_open_under_every_name():
-    stated = answer(cluster(TUNNEL, ingress_route(), *BLOG), "no", HOST).exposure
-    assert stated.network == ("blog.example.org",)
+    assert zones(tick(facts)) == ["network", "internet"]
 
 
 def test_a_host_that_one_entrance_makes_public_is_never_closed_for_another():
@@ -99,7 +45,7 @@ def test_a_host_that_one_entrance_makes_public_is_never_closed_for_another():
     tunnel = [{"hostname": "blog.example.com", "service": "https://traefik.traefik"}]
     news = ingress("traefik", "", place="news/news", hosts={"blog.example.com": "news"})
     facts = cluster(ingress(), *BLOG, same_host, news, rules=tunnel)
-    assert shop(answer(facts, "none", "no")).zone == "internet"
+    assert shop(tick(facts)).zone == "internet"
     assert HOST not in next(entry for entry in applications(facts) if entry.name == "blog").exposure.setting
 
 
@@ -158,18 +104,18 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
         os.close(theirs)
         try:
             said = b""
-            while b"Internet: " not in said:
+            while b"Internet  " not in said:
                 said += os.read(terminal, 4096)
-            assert said.index(b"Open ") < said.index(b"Does the internet reach")
+            assert said.index(b"Open ") < said.index(b"does the internet reach")
             assert "2 with a route or an open port" in read_home()
-            os.write(terminal, b"2\n")
+            os.write(terminal, b"2\n\n")
             wait_until(lambda: "reachable from the internet" in read_home(), "the page shows the answer")
         finally:
             child.send_signal(signal.SIGINT)
     os.close(terminal)
     assert child.returncode == 0
     CliRunner().invoke(main, ["init", "--name", "Ann", "--deploy", "none"])
-    assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (HOST,)
+    assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (f"{HOST}@class/traefik",)
 
 
 @pytest.mark.parametrize("address", [HOME, ""])
@@ -177,3 +123,14 @@ def test_the_line_for_a_forwarded_port_names_the_local_hosts_that_it_opens(addre
     (finding,) = examine_exposure(cluster(ingress("nginx", address, hosts={HOST: "shop", "shop.lan": "shop"})), "")
     assert "A forwarded port would also open shop.lan." in finding.text
     assert "class/nginx" in finding.text.splitlines()[-1]
+
+
+def test_doctor_finds_no_mistake_in_the_option_while_the_cluster_is_unread(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "none"))
+    options = {"sources": {"kubernetes": "homelab"}, "exposure": {"internet": ["class/traefik"]}}
+    (tmp_path / "docs").mkdir()
+    (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump({"site_name": "Lab", "plugins": [{"kubefolio": options}]}))
+    said = CliRunner().invoke(main, ["doctor"]).output
+    assert "homelab can't be read" in said
+    assert "Exposure" not in said

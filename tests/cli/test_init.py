@@ -13,14 +13,15 @@ import click.testing
 import pytest
 
 from kubefolio.cli import main
-from kubefolio.cli.advice.exposure import remember_answer
 from kubefolio.cli.deploy.online import find_pages_url
+from kubefolio.cli.setup.tried import remember_answers
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.core.files import tried_file, write_whole
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import write_snapshot
 from tests.cli.test_exposure import BLOG, HIDDEN
+from tests.forking import forked
 from tests.model.manifests import thing
 from tests.model.reach import HOST, cluster, ingress
 from tests.scenarios.deployed_cluster import write_deployed_cluster
@@ -28,6 +29,7 @@ from tests.scenarios.deployed_cluster import write_deployed_cluster
 pytestmark = pytest.mark.usefixtures("own_cache")
 
 CONFIG = Path("mkdocs.yml")
+TICKED = f"{HOST}@class/traefik"
 SITES = {
     "new": {},
     "block": {"mkdocs.yml": "site_name: Mío  # stays\ntheme: material\n"},
@@ -80,7 +82,7 @@ def skip_role(site):
 def assert_answered():
     settings = load_settings(CONFIG)
     assert Path(settings.snapshot).name == "my home.json"
-    assert settings.exposure.internet == (HOST,)
+    assert settings.exposure.internet == (TICKED,)
     assert read_config(CONFIG)["site_url"] == "https://ann.github.io/Home-Lab/"
 
 
@@ -90,11 +92,12 @@ def test_a_wrong_answer_is_asked_again(site):
     write({"notes.txt": "No cluster"})
     sources = ["Ann's homelab", "notes.txt", "../my home.json"]
     addresses = ["my site", "127.0.0.1", "https://Ann.github.io/Home-Lab/"]
-    said = run("init", ".", "--name", "Ann", answers=[*sources, *skip_role(site), "9", "2", *addresses])
-    assert [said.count(question) for question in ("Read from  ", "Internet  ", "Address  ")] == [3, 2, 3]
+    said = run("init", ".", "--name", "Ann", answers=[*sources, *skip_role(site), "9", "2", "", *addresses])
+    assert [said.count(question) for question in ("Read from  ", "Internet  ", "Address  ")] == [3, 3, 3]
     assert "Not answered" not in said
     assert_answered()
-    assert "already has a site. To edit" in run("init", answers=[], code=2)
+    assert f"[x] {HOST}" in run("init", answers=[""])
+    assert_answered()
 
 
 @pytest.mark.slow
@@ -116,23 +119,23 @@ def test_in_a_terminal_typing_replaces_the_suggestion(typed, name):
 
 @pytest.mark.parametrize("role", ['SRE: "on call" #1, $5', ""])
 def test_a_new_site_has_the_role_as_it_was_typed(role):
-    run("init", ".", "--from", "../my home.json", answers=["Ann", role, "2", ""])
+    run("init", ".", "--from", "../my home.json", answers=["Ann", role, "2", "", ""])
     assert load_settings(CONFIG).portfolio["role"] == role
 
 
 def test_the_answer_to_try_is_kept_for_a_relative_path():
-    remember_answer(shlex.quote(str(Path("../my home.json").resolve())), StatedExposure(internet=(HOST,)))
+    remember_answers(shlex.quote(str(Path("../my home.json").resolve())), exposure=StatedExposure(internet=(TICKED,)))
     assert "Kept your answer" in run("init", ".", "--name", "Ann", "--from", "../my home.json")
-    assert load_settings(CONFIG).exposure.internet == (HOST,)
+    assert load_settings(CONFIG).exposure.internet == (TICKED,)
 
 
 def test_a_team_is_asked_for_no_role():
-    assert "Your role" not in run("init", ".", "--team", "--from", "../my home.json", answers=["Lab", "2", ""])
+    assert "Your role" not in run("init", ".", "--team", "--from", "../my home.json", answers=["Lab", "2", "", ""])
 
 
 def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "", "2", ""])
+    said = run("init", ".", "--name", "Ann", answers=["", "", "2", "", ""])
     assert "argocd builds in your cluster" in said
     assert Path("mkdocs.yml").exists()
     assert [path for path in ("deploy", "vendor", ".github") if Path(path).exists()] == []
@@ -143,21 +146,37 @@ def test_what_was_skipped_is_named_and_can_be_answered_later(site):
     write(SITES[site])
     said = run("init", ".", "--name", "Ann")
     assert "Not answered yet: where your cluster is, so the pages show the demo; the site's address." in said
-    run("init", answers=["../my home.json", "2", "ann.github.io/Home-Lab"])
+    run("init", answers=["../my home.json", "2", "", "ann.github.io/Home-Lab"])
     assert_answered()
     for path, before in SITES[site].items():
         assert Path(path).read_text("utf-8").count("# stays") == before.count("# stays")
 
 
 @pytest.mark.parametrize("site", ["new", "block", "tables"])
-def test_only_a_skipped_class_is_asked_about_again(site):
+def test_a_later_run_shows_the_saved_ticks_and_saves_the_new_ones(site):
     write(SITES[site])
     write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
-    run("init", ".", "--name", "Ann", answers=["../two.json", *skip_role(site), "yes", "", "lab.example.org"])
+    run("init", ".", "--name", "Ann", answers=["../two.json", *skip_role(site), "", "lab.example.org"])
     assert "To answer what you skipped" in run("init", answers=[""])
-    said = run("init", answers=["no"])
-    assert re.findall(r"through (\S+)\?", said) == ["class/traefik"]
-    assert load_settings(CONFIG).exposure == StatedExposure(("class/nginx",), ("class/traefik",))
+    assert load_settings(CONFIG).exposure is None
+    run("init", answers=["3", ""])
+    assert "3 [x] IngressClass traefik" in run("init", answers=["1 3", ""]).partition("Internet  ")[0]
+    assert load_settings(CONFIG).exposure == StatedExposure(("class/nginx",), ("class/traefik",), others="unknown")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("lines", "internet"), [("2\n\n", (TICKED,)), ("2\n", None)])
+def test_piped_lines_answer_the_list_of_an_existing_site(lines, internet):
+    run("init", ".", "--name", "Ann", "--from", "../my home.json")
+    subprocess.run([*forked("kubefolio"), "init"], input=lines, text=True, capture_output=True, check=True)
+    assert (load_settings(CONFIG).exposure or StatedExposure()).internet == internet
+
+
+def test_a_list_that_was_skipped_in_try_is_not_shown_again():
+    remember_answers(shlex.quote(str(Path("../my home.json").resolve())), has_skipped_exposure=True)
+    said = run("init", ".", "--name", "Ann", "--from", "../my home.json", answers=["", ""])
+    assert "does the internet reach?" not in said
+    assert "Not answered yet: what the internet reaches" in said
 
 
 OWN_YAML = "site_url: https://lab.example.org\nplugins:\n- kubefolio:\n    snapshot: ../two.json\n    exposure:"
@@ -198,8 +217,8 @@ def test_an_answer_keeps_the_comments_and_the_other_entries_of_the_option(form):
     file, start = ("zensical.toml", OWN_TOML) if "table" in form else ("mkdocs.yml", OWN_YAML)
     write({file: start + COMMENTED[form]})
     write_snapshot(cluster(ingress("nginx", ""), *BLOG), Path("../two.json"))
-    run("init", answers=["yes", "no"])
-    expected = StatedExposure(("a.example.org", "class/nginx"), ("class/traefik",), ("class/later",))
+    run("init", answers=["1", ""])
+    expected = StatedExposure(("a.example.org", "class/nginx"), ("class/traefik",), others="unknown")
     assert load_settings(CONFIG).exposure == expected
     own_text = re.compile(r"# \d|!ENV")
     assert own_text.findall(Path(file).read_text("utf-8")) == own_text.findall(COMMENTED[form])
@@ -210,14 +229,14 @@ def test_a_list_with_an_anchor_or_from_a_variable_is_left_to_the_owner(entries):
     before = f"{OWN_YAML}\n      unknown: {entries}\n"
     write({CONFIG: before})
     write_snapshot(cluster(ingress("nginx", "")), Path("../two.json"))
-    assert "'unknown' in line 6 uses !ENV or an anchor" in run("init", answers=["yes"], code=2)
+    assert "'unknown' in line 6 uses !ENV or an anchor" in run("init", answers=["ok"], code=2)
     assert CONFIG.read_text("utf-8") == before
 
 
 def test_the_site_in_this_folder_answers_nothing_for_a_new_one():
     write({"mkdocs.yml": "plugins: [kubefolio: {exposure: {internet: ['*.example.com', '*.example.org']}}]"})
-    run("init", "../mine", "--name", "Ann", answers=["../my home.json", "", "2", ""])
-    assert load_settings(Path("../mine/mkdocs.yml")).exposure.internet == (HOST,)
+    run("init", "../mine", "--name", "Ann", answers=["../my home.json", "", "2", "", ""])
+    assert load_settings(Path("../mine/mkdocs.yml")).exposure.internet == (TICKED,)
 
 
 def test_without_a_terminal_one_line_names_the_open_questions():
@@ -238,8 +257,8 @@ def test_the_line_that_doctor_prints_can_be_pasted(site):
     heading, indent = (below, "") if name.endswith(".toml") else (f"- {below}:", " " * 6)
     write({name: Path(name).read_text("utf-8").replace(heading, f"{heading}\n{indent}{line}")})
     assert load_settings(CONFIG).exposure == StatedExposure(unknown=("class/traefik",))
-    run("init", answers=["2", ""])
-    assert load_settings(CONFIG).exposure == StatedExposure(internet=(HOST,))
+    run("init", answers=["2", "", ""])
+    assert load_settings(CONFIG).exposure.internet == (TICKED,)
     assert "put this line" not in run("doctor")
 
 
@@ -293,8 +312,8 @@ def test_an_address_that_differs_from_the_sites_own_gets_one_warning(address, wa
 @pytest.mark.slow
 def test_init_fails_if_it_has_nothing_to_do_but_keep_another_address():
     write(SITES["block"])
-    run("init", "--from", "../my home.json", answers=["2", "a.example.org", ""])
-    said = run("init", "--address", "b.example.org", answers=[], code=2)
+    run("init", "--from", "../my home.json", answers=["2", "", "a.example.org", ""])
+    said = run("init", "--address", "b.example.org", code=2)
     assert "site_url stays https://a.example.org/." in said
 
 
@@ -356,7 +375,7 @@ def test_the_repository_of_argo_cd_is_offered_without_its_password_and_not_conta
         "../dump.json",
         "--address",
         "a.example.org",
-        answers=answers and [*skip_role(site), *answers],
+        answers=answers and [*skip_role(site), "", *answers],
     )
     assert f"kubefolio init --from http://{place}\n" in said
     assert "hunter2" not in said
@@ -380,7 +399,7 @@ def test_the_repository_of_flux_is_offered_and_no_path_on_this_computer(url):
 def test_a_repository_that_cannot_be_read_is_not_saved(git_server):
     write_deployed_cluster(Path("../dump.json"), f"http://127.0.0.1:{git_server.getsockname()[1]}/lab.git")
     git_server.close()
-    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", answers=["", "y", ""])
+    said = run("init", ".", "--name", "Ann", "--from", "../dump.json", answers=["", "", "y", ""])
     assert "Clone it yourself" in said
     assert load_settings(CONFIG).sources.gitops is None
 
@@ -390,24 +409,24 @@ def test_a_repository_that_cannot_be_read_is_not_saved(git_server):
 def test_the_stack_goes_above_the_first_section_of_an_existing_home_page(site):
     Path("docs").mkdir()
     write(SITES[site] | {"docs/index.md": "# Mío\n\nHola\n\n## Proyectos\n", "docs/helm.md": "`{{ .Values.x }}`\n"})
-    run("init", "--from", "../my home.json", answers=["2", "a.example.org", ""])
+    run("init", "--from", "../my home.json", answers=["2", "", "a.example.org", ""])
     run("build")
     assert re.search("Hola.*Read from the cluster on.*Proyectos", Path("site/index.html").read_text("utf-8"), re.DOTALL)
     assert "{{ .Values.x }}" in Path("site/helm/index.html").read_text("utf-8")
-    assert "already has a site" in run("init", answers=[], code=2)
+    assert "picture of your stack" not in run("init", answers=[""])
 
 
 @pytest.mark.parametrize(("page", "answers"), [("# Mío\n", ["n"]), ("# Mío\n\n`{{ .Values.x }}`\n", [])])
 def test_a_home_page_stays_after_a_no_and_if_macros_would_break_it(page, answers):
     Path("docs").mkdir()
     write(SITES["block"] | {"docs/index.md": page})
-    run("init", "--from", "../my home.json", answers=["2", "a.example.org", *answers])
+    run("init", "--from", "../my home.json", answers=["2", "", "a.example.org", *answers])
     assert Path("docs/index.md").read_text("utf-8") == page
 
 
 @pytest.mark.slow
 def test_choosing_pages_at_the_prompt_leaves_no_address_to_answer():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\npages\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "pages", "2", "", ""])
+    said = run("init", ".", "--name", "Ann", answers=["", "pages", "2", "", "", ""])
     assert Path(".github").exists()
     assert "Not answered" not in said

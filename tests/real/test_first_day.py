@@ -25,7 +25,7 @@ ANSWERS = {
     r"Read from +$": ["../home.json\n"],
     r"Your name +$": ["Ann Example\n"],
     r"Your role +$": ["Platform engineer\n"],
-    r"Internet +$": ["yes\n"],
+    r"Internet +$": ["1\n", "\n"],
     r"Address +$": ["ann.example.org\n"],
     r"(Run it now|stack to \S+)\? \[Y/n\]: $": ["\n"],
     r"repository too\? \[y/N\]: $": ["\n"],

@@ -281,6 +281,27 @@ def test_init_renders_the_charts_only_after_a_yes(servers, tmp_path, monkeypatch
 
 
 @pytest.mark.usefixtures("own_cache")
+@pytest.mark.parametrize("answer", ["y", "n"])
+def test_init_keeps_what_try_was_told_about_the_charts(servers, tmp_path, monkeypatch, answer):
+    write(tmp_path / "infra", of_chart("web", servers.http))
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", os.devnull)
+    terminal, theirs = pty.openpty()
+    command = [sys.executable, "-m", "kubefolio", "try", "infra", f"--port={free_port()}"]
+    with subprocess.Popen(command, stdin=theirs, stdout=theirs, stderr=theirs) as child:
+        os.close(theirs)
+        os.write(terminal, f"{answer}\n".encode())
+        said = b""
+        while b"Open " not in said:
+            said += os.read(terminal, 4096)
+        child.send_signal(signal.SIGINT)
+    os.close(terminal)
+    assert b"contacts their servers" in said
+    assert "contacts their servers" not in run("init", "site", "--name", "Ann", answers=[""] * 6)
+    assert load_settings(tmp_path / "site" / CONFIG).sources.gitops.pull_charts == (answer == "y")
+
+
+@pytest.mark.usefixtures("own_cache")
 def test_try_asks_shows_its_progress_and_remembers_no_failure_after_ctrl_c(servers, tmp_path):
     write(tmp_path / "infra", of_chart("a", servers.http) | of_chart("b", servers.http, values="{slow: true}"))
     terminal, theirs = pty.openpty()

@@ -46,11 +46,13 @@ def list_origins(folder: Path, about: str) -> dict[str, Any]:
     return {name: value for name, value in origins.items() if value}
 
 
-def to_option(exposure: StatedExposure) -> dict[str, list[str]]:
+def to_option(exposure: StatedExposure) -> dict[str, Any]:
     """Return the owner's answer as the `exposure` option."""
-    option = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
+    option: dict[str, Any] = {"internet": list(exposure.internet or ()), "network": list(exposure.network)}
     if exposure.unknown:
         option["unknown"] = list(exposure.unknown)
+    if exposure.others != "network":
+        option["others"] = exposure.others
     return option
 
 

@@ -261,6 +261,14 @@ MOVED_NAMES = {
     "scaffold.pipelines": {
         "compat.unused": "needs_history",
     },
+    "cli.advice.exposure": {
+        "cli.setup.exposure_list": "ask_exposure can_ask",
+        "cli.setup.tried": "forget_answer",
+        "compat.cli.tried": "recall_answer remember_answer",
+    },
+    "model.reach.suggestions": {
+        "compat.zones": "looks_private",
+    },
     "cli.check": {
         "cli.reviewing.named_lines": "find_private_names",
     },

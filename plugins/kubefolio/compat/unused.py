@@ -14,6 +14,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from kubefolio.facts.exposure import Way
     from kubefolio.facts.factset import FactSet
     from kubefolio.facts.network import Route
     from kubefolio.facts.routing import Branch
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
     from kubefolio.integrations.shared.entrances import Attachment, Guard
     from kubefolio.integrations.shared.placement import DaemonGroup
     from kubefolio.model.application_type import Application
+    from kubefolio.model.reach.ports import Ports
+    from kubefolio.model.reach.sharing import SharedPorts
     from kubefolio.model.reach.wiring import Wiring
     from kubefolio.privacy.findings import Finding, Hit
     from kubefolio.privacy.names import Names
@@ -71,9 +74,12 @@ class DaemonMethods:
 
 
 class RouteJudgeMethods:
-    """Lends its method to `RouteJudge`."""
+    """Lends its methods to `RouteJudge`."""
 
     _wiring: Wiring
+    _ports: Ports
+    _shared: SharedPorts
+    list_ways: Callable[[Attachment], Iterator[Way]]
     _list_guards: Callable[[Attachment], list[Guard]]
 
     def list_restricted_hosts(self) -> set[str]:
@@ -87,15 +93,34 @@ class RouteJudgeMethods:
                 unrestricted.update(attachment.rule.hosts)
         return restricted - unrestricted
 
+    @property
+    def open_names(self) -> set[str]:
+        """Return the gateways and hosts that the internet may reach."""
+        from kubefolio.model.reach.sharing import name_entrance  # noqa: PLC0415
+
+        names = set[str]()
+        for attachment in self._wiring.attachments:
+            public = [way for way in self.list_ways(attachment) if way.zone == "internet"]
+            if public or self._ports.of_entrance(attachment.entrance).zone == "internet":
+                names.update(name_entrance(attachment.entrance), self._shared.list_names(attachment))
+                names.update(self._shared.list_possible_names(attachment))
+            names.update(host.lower() for way in public for host in way.hosts)
+        return names
+
 
 class SurveyMethods:
-    """Lends its method to `Survey`."""
+    """Lends its methods to `Survey`."""
 
     _judge: RouteJudgeMethods
 
     def list_restricted_hosts(self) -> set[str]:
         """Return the hosts that admit only private addresses."""
         return self._judge.list_restricted_hosts()
+
+    @property
+    def open_names(self) -> set[str]:
+        """Return the gateways and hosts that the internet may reach."""
+        return self._judge.open_names
 
 
 class LossMethods:

@@ -4,12 +4,15 @@ from collections.abc import Collection, Iterable
 from itertools import chain
 
 from kubefolio.facts.base import Origin, Reading
-from kubefolio.facts.exposure import ZONES, Backend, Zone
+from kubefolio.facts.exposure import ZONES, Backend, Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
+from kubefolio.integrations import tailscale
+from kubefolio.model.reach.suggestions import is_local_host
+from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.zones import locate, survey_of
 
 
@@ -52,3 +55,11 @@ def locate_gateways(facts: FactSet) -> dict[str, Zone]:
 def most_open(zones: Iterable[Zone]) -> Zone:
     """Return the zone that's known to let the most people in."""
     return min(zones, key=ZONES.index, default="inside")
+
+
+def looks_private(way: Way) -> bool:
+    """Return whether a path that only a tunnel's unread rules put in doubt is on a tailnet, or has only local hosts."""
+    is_behind_tunnel = way.reason is not None and way.reason.code in (HIDDEN_RULES, SOME_TUNNEL.code)
+    is_on_tailnet = way.through == "tailnet" or way.entrance == tailscale.CLASS
+    has_local_hosts = bool(way.hosts) and all(map(is_local_host, way.hosts))
+    return is_behind_tunnel and (is_on_tailnet or has_local_hosts)

@@ -20,7 +20,9 @@ Clients = Literal["any", "private", "listed"]
 """Whom an allow list admits: everybody, only private address ranges, or some public ones too."""
 
 _ENTRY = re.compile(
-    r"\*|nodes|(gateway|service)(/[^/\s,]+){1,2}|(class|entrypoint|router)/[^/\s,]+|[^/\s,:]+\.[^/\s,:]+", re.IGNORECASE
+    r"\*|nodes|(gateway|service|workload)(/[^/\s,]+){1,2}|(class|entrypoint|router)/[^/\s,]+|[^/\s,:]+\.[^/\s,:]+"
+    r"|[^@]+@(gateway|class|entrypoint|router)/.+",
+    re.IGNORECASE,
 )
 
 
@@ -85,6 +87,8 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     """What only your private network reaches, in the same forms."""
     unknown: Private[tuple[str, ...]] = ()
     """What you haven't sorted into the other lists yet. Being left out of `internet` doesn't make it private."""
+    others: Private[Literal["network", "unknown"]] = "network"
+    """With `unknown`, a way in that no entry names is not known, even at a private address."""
 
     def __post_init__(self) -> None:
         """Refuse entries that can match nothing."""

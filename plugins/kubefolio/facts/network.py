@@ -242,6 +242,8 @@ class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
     traefiks: Private[tuple[DeclaredTraefik, ...]] = ()
     guessed: Private[tuple[Hop, ...]] = ()
     """The routes, Services and tunnels that are only known from the values of charts that weren't rendered."""
+    on_nodes: Private[tuple[Hop, ...]] = ()
+    """The releases of such charts whose values ask for a host port or the host network."""
 
 
 class NetworkPolicy(Tracked, frozen=True):

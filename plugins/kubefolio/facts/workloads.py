@@ -10,6 +10,7 @@ from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Connection, Mention
 from kubefolio.facts.details import PodDetails
 from kubefolio.facts.editions import AliasedImage, AliasedNode, Name, Private, Public
+from kubefolio.facts.exposure import Way
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.links import Links
 from kubefolio.facts.proxies import Cloudflared, Traefik
@@ -147,6 +148,8 @@ class Workload(Tracked, frozen=True):
     last_success_at: Private[datetime | None] = None
     idle_claims: Name[tuple[Untrusted, ...] | None] = None
     """The PVCs of its pod template that no pod mounts. Set for the public edition, which has no `details`."""
+    way: Public[Way | None] = None
+    """Who can reach the ports that it opens on its nodes. Set by `model.zones`; older snapshots have `Node.way`."""
 
     @property
     def all_containers(self) -> tuple[Container, ...]:

@@ -63,6 +63,7 @@ def locate(facts: FactSet) -> FactSet:
         gateways=_locate_each(facts.gateways, survey.locate_gateway),
         nodes=_locate_each(facts.nodes, survey.locate_node),
         **{field: _locate_each(getattr(facts, field), survey.locate_route) for field in ROUTE_FIELDS},
+        **{field: _locate_each(getattr(facts, field), survey.locate_workload) for field in WORKLOAD_FIELDS},
     )
 
 

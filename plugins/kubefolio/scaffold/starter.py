@@ -98,7 +98,7 @@ def build_starter(answers: Answers) -> dict[str, str]:
 def _write_exposure(stated: StatedExposure | None) -> str:
     if stated is None:
         return "# To answer, type: kubefolio init"
-    return format_option(stated.internet, stated.network, stated.unknown)
+    return format_option(stated.internet, stated.network, stated.unknown, stated.others)
 
 
 def is_fork(folder: Path) -> bool:

@@ -3,10 +3,10 @@
 import pytest
 import yaml
 
-from kubefolio.cli.advice.exposure import ask_exposure
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
+from tests.cli.ticking import type_lines
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import API, HOST, TUNNEL, gateway, ingress, ingress_route, route, shop
 from tests.model.reach.test_git import application, read
@@ -31,8 +31,11 @@ def repository(tmp_path, of_shop, of_blog, *others, **charts):
 
 
 def answer(facts, line):
-    typed = iter([line, "no"])
-    return state_exposure(facts, ask_exposure(facts, lambda *_: next(typed)))
+    return state_exposure(facts, StatedExposure((line,), ("*",)))
+
+
+def tick_blogs_entrance(rows):
+    return next(str(number - 1) for number, _, words in rows if words == "blog.example.com")
 
 
 CASES = {
@@ -56,17 +59,11 @@ CASES = {
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_a_no_is_kept_and_only_conflicts_with_a_yes_for_its_controller(tmp_path, name, capsys):
+def test_an_entry_opens_the_routes_of_its_controller_but_no_unticked_row(tmp_path, name):
     expected, line, of_shop, of_blog, others, charts = CASES[name]
     facts = repository(tmp_path, of_shop, of_blog, *others, **charts)
-    only_yes = state_exposure(facts, StatedExposure((line,), ("*",)))
-    assert shop(only_yes).zone == expected
-
-    def ask(*_):
-        return "no" if "reach shop" in capsys.readouterr().err else line
-
-    assert shop(state_exposure(facts, ask_exposure(facts, ask))).zone == "network"
-    assert ("Two answers conflict" in capsys.readouterr().err) == (expected == "internet")
+    assert shop(answer(facts, line)).zone == expected
+    assert shop(type_lines(facts, tick_blogs_entrance, "")[0]).zone == "network"
 
 
 @pytest.mark.parametrize(("charts", "expected"), [({"traefik": EDGE}, "internet"), ({}, "unknown")])

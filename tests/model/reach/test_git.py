@@ -3,7 +3,6 @@
 import pytest
 import yaml
 
-from kubefolio.cli.advice.exposure import ask_exposure
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
@@ -12,6 +11,7 @@ from kubefolio.model.zones import state_exposure
 from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes import KubernetesSettings
+from tests.cli.ticking import tick
 from tests.comparisons import CASES
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import HOME, HOST, OPEN, TUNNEL, gateway, ingress_route, route, shop
@@ -97,7 +97,7 @@ def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
 @pytest.mark.comparison
 def test_one_answer_gives_every_application_of_upstreams_charts_a_zone():
     facts = collect(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / "stack.json")))), NOW)
-    answered = state_exposure(facts, ask_exposure(facts, lambda *_: "1"))
+    answered = tick(facts, "argo.example.com")
     assert {application.zone for application in applications(answered)} == {"internet", "network", "inside"}
 
 

@@ -3,13 +3,14 @@
 import pytest
 import yaml
 
-from kubefolio.cli.advice.exposure import ask_exposure, examine_exposure
+from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.config.load import load_settings, parse_settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.model.applications import applications
 from kubefolio.model.verdict import Stated
 from kubefolio.model.zones import state_exposure
 from kubefolio.scaffold.starter import Answers, build_starter
+from tests.cli.ticking import tick
 from tests.model.reach import (
     HOME,
     HOST,
@@ -119,12 +120,11 @@ def test_the_line_that_doctor_prints_settles_everything_once_it_is_sorted(object
     assert list(examine_exposure(settled, "")) == []
 
 
-def test_init_asks_until_the_answer_matches_and_writes_it(tmp_path):
-    answers = iter(["traefik", "*.example.org", "*.example.com"])
-    stated = ask_exposure(cluster(TUNNEL, *BEHIND_TRAEFIK), lambda *_: next(answers))
+def test_init_writes_the_answer_as_it_was_given(tmp_path):
+    stated = tick(cluster(TUNNEL, *BEHIND_TRAEFIK), HOST).exposure
     file = tmp_path / "mkdocs.yml"
     file.write_text(build_starter(Answers("Robin", exposure=stated))["mkdocs.yml"])
-    assert load_settings(file).exposure.internet == ("*.example.com",)
+    assert load_settings(file).exposure == stated
 
 
 @pytest.mark.parametrize(

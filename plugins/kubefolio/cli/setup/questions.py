@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import re
+import select
 import shlex
+import stat
+import sys
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
@@ -19,6 +23,7 @@ from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.scaffold.values import is_loopback
 
 _ADDRESS = re.compile(r"(?:https://)?(?P<host>[\w-]+(?:\.[\w-]+)+)(?P<path>(?:/[\w.~-]+)*)/?", re.ASCII)
+_PIPE_PATIENCE_S = 1
 _SOURCES = """
   Where can kubefolio read your cluster? Type one of these, or a cluster and a repository:
 
@@ -40,6 +45,24 @@ def ask(question: str, default: str, check: Callable[[str], str] = str) -> str:
             return check(input(f"  {question:12}  ").strip() or default)
         except KubefolioError as error:
             click.echo("".join(f"  {line}\n" for line in plain_lines(str(error)).splitlines()), err=True)
+
+
+def has_piped_input() -> bool:
+    """Return whether a pipe or a file has input waiting. A pipe that stays open and silent, as in CI, has none."""
+    with suppress(OSError, ValueError):  # it has no file descriptor, or this is Windows
+        mode = os.fstat(sys.stdin.fileno()).st_mode
+        is_piped = stat.S_ISFIFO(mode) or stat.S_ISREG(mode)
+        return is_piped and bool(select.select([sys.stdin], [], [], _PIPE_PATIENCE_S)[0])
+    return False
+
+
+def read_piped(question: str, default: str) -> str:
+    """Return the next piped line, and show it as if it had been typed. Raise EOFError at the end of the input."""
+    line = sys.stdin.readline()
+    if not line:
+        raise EOFError
+    click.echo(f"  {question:12}  {plain_lines(line.strip())}", err=True)
+    return line.strip() or default
 
 
 def ask_sources() -> str:

@@ -16,7 +16,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.integrations import KINDS
 from kubefolio.integrations.shared.entrances import is_controller_of
 from kubefolio.model.declared import group_by_cluster
-from kubefolio.model.reach.ports import widest
+from kubefolio.model.reach.ports import list_declared_on_nodes, widest
 from kubefolio.model.reach.survey import Survey
 from kubefolio.model.reach.tunnels import list_tunnels
 from kubefolio.model.reach.wiring import place_of
@@ -136,6 +136,8 @@ def _locate_in_cluster(facts: FactSet, survey: Survey) -> Iterator[DeclaredAppli
             ways += by_backend[place_of(service)]
         for backend in application.backends:  # Git lacks the Services of an unrendered chart
             ways += survey.passed_on.get(backend, ())
+        for workload in list_declared_on_nodes(application):
+            ways.append(replace(survey.find_host_port_way(workload), hops=(workload,)))
         own = set(_list_route_ways(application))
         others = _mark_guesses((way for way in dict.fromkeys(ways) if way not in own), guessed)
         routes = tuple(replace(route, ways=_mark_guesses(route.ways, guessed)) for route in application.routes)

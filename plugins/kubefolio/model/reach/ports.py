@@ -5,10 +5,11 @@ from collections.abc import Collection, Iterable, Iterator
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.exposure import Backend, Clients, Way, Zone
+from kubefolio.facts.exposure import Backend, Clients, Hop, Way, Zone
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
+from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import aws_load_balancer, ingress_nginx, tailscale
 from kubefolio.integrations.shared.addresses import SCHEMES, zone_of
@@ -73,6 +74,16 @@ def listens_on_nodes(workload: Workload) -> bool:
         return False
     host_ports = (container.host_ports for container in workload.containers)
     return workload.host_network or any(ports for ports in host_ports if not isinstance(ports, Missing))
+
+
+def list_declared_on_nodes(application: DeclaredApplication) -> dict[Hop, Workload | None]:
+    """Return what opens ports of the nodes, according to Git. A chart that wasn't rendered has no workload."""
+    on_nodes: dict[Hop, Workload | None] = dict.fromkeys(application.network.on_nodes if application.network else ())
+    for manifests in application.details:
+        workloads = (*manifests.deployments, *manifests.stateful_sets, *manifests.daemon_sets, *manifests.rollouts)
+        for workload in filter(listens_on_nodes, workloads):
+            on_nodes[hop(workload.kind, workload)] = workload
+    return on_nodes
 
 
 class Ports:

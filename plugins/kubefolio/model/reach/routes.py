@@ -25,7 +25,7 @@ from kubefolio.model.reach.ports import (
 )
 from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
 from kubefolio.model.reach.split_hosts import has_sign_in_proxy, list_root_backends
-from kubefolio.model.reach.statements import EVERYTHING, Statement, Statements, list_names
+from kubefolio.model.reach.statements import EVERYTHING, NOT_LISTED, Statement, Statements, list_names
 from kubefolio.model.reach.wiring import Wiring, place_of
 
 UNCLEAR_TARGET = Missing("a tunnel forwards its host to something that wasn't recognised", "undecidable")
@@ -49,8 +49,6 @@ class RouteJudge:
     """Finds the network paths to the rules of one cluster's routes."""
 
     def __init__(self, facts: FactSet, wiring: Wiring, ports: Ports, statements: Statements) -> None:
-        self.open_names: set[str] = set()
-        """The gateways and hosts that the internet may reach, which must never be suggested for `exposure.network`."""
         self._facts = facts
         self._wiring = wiring
         self._ports = ports
@@ -61,12 +59,15 @@ class RouteJudge:
         """Yield the network paths to a route's rule: one for each group of its hosts with the same exposure."""
         guards = self._list_guards(attachment)
         hosts_by_way = defaultdict[Way, list[Untrusted]](list)
+        entrance = (attachment.entrance.kind, attachment.entrance.name)
+        route = hop(attachment.route.kind, attachment.route)
         for host in attachment.rule.hosts or (attachment.rule.pattern_domain,):
             way = widest(
                 [self._judge_host(attachment, host, guards), *self._through_other_routes(attachment, host, guards)]
             )
             if way.zone == "inside" and aws_load_balancer.is_running(self._facts):  # it may be in a target group
                 way = doubt(way, NO_ADDRESS)
+            way = self._statements.apply_to_route(way, entrance, route, host if attachment.rule.hosts else "")
             hosts_by_way[way] += [host] if host in attachment.rule.hosts else []
         for way, hosts in hosts_by_way.items():
             yield replace(
@@ -75,7 +76,7 @@ class RouteJudge:
                 entrance=attachment.entrance.name,
                 hosts=tuple(host for host in hosts if host not in ("", "*")),
                 backends=self._wiring.follow(attachment.rule.backends),
-                hops=(*way.hops, *attachment.entrance.hops, hop(attachment.route.kind, attachment.route)),
+                hops=(*way.hops, *attachment.entrance.hops, route),
                 tls=attachment.tls,
                 sign_in=next((guard.sign_in for guard in guards if guard.sign_in), ""),
             )
@@ -95,16 +96,10 @@ class RouteJudge:
         names = name_entrance(entrance)
         if direct.through == "nodes":
             names.append("nodes")
-        is_open = "internet" in (direct.zone, tunnelled.zone)
 
         tunnelled = _guard_tunnel(tunnelled, guards)
         way = widest([self._guard_port(direct, entrance, guards), tunnelled])
         stated = self._state(replace(way, through=entrance.kind), attachment, host, names, guards)
-        if is_open or stated.zone == "internet":
-            self.open_names.update(names, self._shared.list_names(attachment))
-            self.open_names.update(self._shared.list_possible_names(attachment))
-        if stated.zone == "internet":
-            self.open_names.add(host.lower())
         is_proven = tunnelled.zone == "internet" and (to_tunnel or tunnelled.hosts == (host,))
         return replace(way if is_proven else stated, through=entrance.kind, hosts=())
 
@@ -122,7 +117,10 @@ class RouteJudge:
         """Return why a router may forward a port to a gateway, unless `exposure.internet` would have listed it.
 
         The signs are a DNS target such as a router's dynamic name, and a name like `external` that no tunnel explains.
+        With `others: unknown`, every gateway needs an entry, unless a tunnel's rules tell its public hosts.
         """
+        if self._statements.doubts_others and not self._wiring.has_tunnel(entrance):
+            return NOT_LISTED
         if self._statements.lists_internet and not self._statements.is_unsorted([*name_entrance(entrance), host]):
             return None
         for target in dns_targets.difference(entrance.addresses):
@@ -168,7 +166,6 @@ class RouteJudge:
         if statement and _is_exact(host) and statement.entry.lower() == host.lower():
             return statement.apply(way)
         if statement and statement.opens:
-            self.open_names.update((*names, host.lower()))
             by_statement = replace(_STATED_OPEN, hops=way.hops, is_inferred=not _is_about(statement, attachment))
             opened = self._guard_stated(by_statement, attachment.entrance, guards)
             changes_nothing = way.zone == "internet" or (opened.zone == "network" and way.zone != "unknown")
@@ -176,7 +173,6 @@ class RouteJudge:
         others = list(self._by_stated_hosts(attachment, host, is_closed=bool(statement)))
         is_named = statement is not None and statement.entry != EVERYTHING
         if not is_named and any(map(self._statements.opens, self._shared.list_possible_names(attachment))):
-            self.open_names.update((*names, host.lower()))
             others.append(Way("unknown", reason=_MAY_SHARE))
         by_others = self._guard_stated(replace(widest(others), hops=way.hops), attachment.entrance, guards)
         own = statement.apply(way) if statement else way
@@ -241,7 +237,8 @@ class RouteJudge:
         if statement is None or statement.entry == EVERYTHING:
             return way
         # A no may be about the Service's own load balancer, while the question about its gateway was skipped.
-        if not statement.opens and self._statements.is_unsorted(name_entrance(attachment.entrance)):
+        is_skipped = self._statements.doubts_others or self._statements.is_unsorted(name_entrance(attachment.entrance))
+        if not statement.opens and is_skipped:
             return way
         return statement.apply(way)
 

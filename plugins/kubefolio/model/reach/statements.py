@@ -7,12 +7,14 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.facts.exposure import StatedExposure, Way, Zone
+from kubefolio.facts.base import Missing
+from kubefolio.facts.exposure import Hop, StatedExposure, Way, Zone
 from kubefolio.integrations.shared.addresses import covers
 
 OPTION = "exposure"
 EVERYTHING = "*"
-_NARROWNESS = {"class": 0, "entrypoint": 2}
+NOT_LISTED = Missing("the owner's list of ways in doesn't have it yet", "undecidable")
+_NARROWNESS = {"class": 0, "entrypoint": 2, "workload": 2}
 _MAIN_ENTRY_POINTS = ("entrypoint/web", "entrypoint/websecure", "entrypoint/default")
 
 
@@ -21,6 +23,8 @@ class Statement(NamedTuple):
 
     entry: str
     zone: Zone
+    yields_to_evidence: bool = False
+    """Whether it leaves a path public if objects show that it is."""
 
     @property
     def opens(self) -> bool:
@@ -37,6 +41,8 @@ class Statement(NamedTuple):
             return way
         if self.opens and way.zone == "internet":
             return way
+        if self.yields_to_evidence and way.zone == "internet" and not way.is_stated:
+            return way
         return replace(way, zone=self.zone, reason=None, is_stated=True)
 
 
@@ -46,18 +52,25 @@ class Statements:
     def __init__(self, stated: StatedExposure | None) -> None:
         stated = stated or StatedExposure()
         self.lists_internet = stated.internet is not None
+        self.doubts_others = stated.others == "unknown"
+        """Whether the entries are the ticks of a list, and so say nothing about a way in that came later."""
         self._internet = stated.internet
         self._unknown = stated.unknown
-        self._by_name = {entry.lower(): Statement(entry, "network") for entry in stated.network}
+        self._by_name: dict[str, Statement] = {}
+        for entry in stated.network:
+            is_tick = "@" in entry or (self.doubts_others and not _is_host(entry))
+            self._by_name[entry.lower()] = Statement(entry, "network", yields_to_evidence=is_tick)
         self._by_name |= {entry.lower(): Statement(entry, "internet") for entry in stated.internet or ()}
         hosts = (statement for statement in self._by_name.values() if _is_host(statement.entry))
         self._patterns = [statement for statement in hosts if set("*?[") & set(statement.entry)]
+        self._names_routes = any("@" in entry for entry in self._by_name)
         self._matched: set[str] = set()
 
     @property
     def unmatched(self) -> list[str]:
-        """Return the entries of the `exposure` option that have matched nothing."""
-        return [entry for entry, _ in self._by_name.values() if entry not in self._matched]
+        """Return the entries of the `exposure` option that have matched nothing, apart from unticked rows."""
+        wanted = (statement for statement in self._by_name.values() if not statement.yields_to_evidence)
+        return [statement.entry for statement in wanted if statement.entry not in self._matched]
 
     @property
     def settles_tunnels(self) -> bool:
@@ -94,6 +107,21 @@ class Statements:
         """Return a network path with the zone of the most specific `exposure` entry for these names or this host."""
         statement = self.find(names, host)
         return statement.apply(way) if statement else way
+
+    def apply_to_route(self, way: Way, entrance: tuple[str, str], route: Hop, host: str) -> Way:
+        """Return a route's path with the zone of the entry for its host at one gateway, given by kind and name."""
+        if not self._names_routes:
+            return way
+        statement = self.find([name_route(name, route, host).lower() for name in list_names(*entrance)])
+        if statement is None or statement.entry == EVERYTHING:
+            return way
+        return replace(statement.apply(way), is_inferred=False)
+
+    def doubt_unlisted(self, way: Way) -> Way:
+        """Return a private path as unknown if only an entry may call it private. A tailnet needs none."""
+        if self.doubts_others and way.zone == "network" and way.through != "tailnet":
+            return replace(way, zone="unknown", reason=NOT_LISTED)
+        return way
 
 
 def _is_host(entry: str) -> bool:
@@ -133,8 +161,17 @@ def name_entry(way: Way) -> str:
     return f"{way.through}/{way.entrance or 'default'}"
 
 
+def name_route(entrance: str, route: Hop, host: str) -> str:
+    """Return the entry for a host at one gateway, as in `a.example.com@class/nginx`; without a host, for its route."""
+    subject = f"{route.namespace}/{route.name}" if host in ("", "*") else host
+    return f"{subject.replace('@', '')}@{entrance}"
+
+
 def format_option(
-    internet: Iterable[str] | None = None, network: Collection[str] = (), unknown: Collection[str] = ()
+    internet: Iterable[str] | None = None,
+    network: Collection[str] = (),
+    unknown: Collection[str] = (),
+    others: str = "network",
 ) -> str:
     """Return the `exposure` option with these entries, as one line for `mkdocs.yml`."""
     lists = []
@@ -144,4 +181,6 @@ def format_option(
         lists.append(f"network: {json.dumps(list(network))}")
     if unknown:
         lists.append(f"unknown: {json.dumps(list(unknown))}")
+    if others != "network":
+        lists.append(f"others: {others}")
     return f"{OPTION}: {{{', '.join(lists)}}}"

@@ -11,16 +11,15 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.repository import UNKNOWN_CLASS
-from kubefolio.integrations import tailscale
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME, UNEXPLAINED_TARGET
-from kubefolio.model.reach.statements import format_option, name_entry
+from kubefolio.model.reach.statements import NOT_LISTED, format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
 
 SOME_SERVICE = "service/NAMESPACE/NAME"
 _ABOUT_FORWARDING = (MAY_BE_FORWARDED, UNEXPLAINED_TARGET)
-_ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, *_ABOUT_FORWARDING)
+_ABOUT_ENTRANCE = (NO_ADDRESS, IPV6, PUBLIC_NODES, SEVERAL_CONTROLLERS, NOT_LISTED, *_ABOUT_FORWARDING)
 _LOCAL_SUBDOMAINS = (".local", ".lan", ".internal")
 _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
@@ -33,7 +32,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
         unknown.update(_list_settling_entries(located, way))
     unknown.difference_update(stated.internet or (), stated.network)
     entries = sorted(filter(is_entry, unknown)) or [SOME_SERVICE]
-    return format_option(stated.internet, stated.network, entries)
+    return format_option(stated.internet, stated.network, entries, stated.others)
 
 
 def _list_settling_entries(located: FactSet, way: Way) -> list[str]:
@@ -80,13 +79,6 @@ def is_local_host(host: str) -> bool:
     return host.endswith((*LOCAL_DOMAINS, ".ts.net")) or below_domain.endswith(_LOCAL_SUBDOMAINS)
 
 
-def looks_private(way: Way) -> bool:
-    """Return whether a path that only a tunnel's unread rules put in doubt is on a tailnet, or has only local hosts."""
-    is_on_tailnet = way.through == "tailnet" or way.entrance == tailscale.CLASS
-    has_local_hosts = bool(way.hosts) and all(map(is_local_host, way.hosts))
-    return _is_behind_tunnel(way) and (is_on_tailnet or has_local_hosts)
-
-
 def _is_behind_tunnel(way: Way) -> bool:
     return way.reason is not None and way.reason.code in (HIDDEN_RULES, SOME_TUNNEL.code)
 
@@ -98,20 +90,21 @@ def _list_routes(located: FactSet) -> list[Route]:
     return routes
 
 
-def _list_route_ways(located: FactSet) -> list[Way]:
+def list_route_ways(located: FactSet) -> list[Way]:
+    """Return the paths to every route, in the cluster or in Git."""
     return list(chain.from_iterable(route.ways for route in _list_routes(located)))
 
 
 @once
 def _list_public_hosts(located: FactSet) -> set[str]:
-    return set(chain.from_iterable(way.hosts for way in _list_route_ways(located) if way.zone == "internet"))
+    return set(chain.from_iterable(way.hosts for way in list_route_ways(located) if way.zone == "internet"))
 
 
 @once
 def _list_closed_by_omission(located: FactSet) -> set[str]:
     """Return entries for the routes that would count as private as soon as `exposure.internet` left them out."""
     entries = set[str]()
-    for way in _list_route_ways(located):
+    for way in list_route_ways(located):
         if _is_behind_tunnel(way) or way.reason in _ABOUT_FORWARDING:
             entries.update(_list_settling_entries(located, way))
     return entries
@@ -124,4 +117,4 @@ def _list_tunnelled_entrances(located: FactSet) -> set[str]:
     if tunnels.hidden:
         return set()
     hops = {tunnel.hop for tunnel in tunnels.readable}
-    return {name_entry(way) for way in _list_route_ways(located) if not hops.isdisjoint(way.hops)}
+    return {name_entry(way) for way in list_route_ways(located) if not hops.isdisjoint(way.hops)}

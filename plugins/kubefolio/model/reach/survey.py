@@ -8,11 +8,13 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.cluster import Node
-from kubefolio.facts.exposure import Backend, Hop, Way
+from kubefolio.facts.exposure import GATEWAY_KINDS, Backend, Hop, Way
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.merge import seen
+from kubefolio.facts.gaps import pick
+from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import ServedRule
+from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import KINDS, aws_load_balancer
 from kubefolio.integrations.shared.entrances import Attachment, Entrance, hop
 from kubefolio.model.reach.dead_ends import check_service, drop_dead_ends, find_dead_backends
@@ -20,6 +22,8 @@ from kubefolio.model.reach.ports import (
     CLOSED,
     Ports,
     doubt,
+    list_declared_on_nodes,
+    listens_on_nodes,
     widest,
 )
 from kubefolio.model.reach.routes import RouteJudge
@@ -46,15 +50,19 @@ class Survey:
         self._wiring = Wiring(facts, all_tunnels)
         self._judge = RouteJudge(facts, self._wiring, self._ports, self.statements)
         self.tunnels = self._wiring.tunnels
-        self.open_names = self._judge.open_names
         self.rejections = [entry for entry in dict.fromkeys(self._wiring.detachments) if entry.is_mistake]
         self._entrances_by_service = defaultdict[Backend, list[Entrance]](list)
         for entrance in self._wiring.entrances:
             for service in entrance.services:
                 self._entrances_by_service[place_of(service)].append(entrance)
+        self.proxies: set[Backend] = set()
+        """The Services of the gateways that serve routes. Those routes tell who reaches them."""
+        for attachment in self._wiring.attachments:
+            self.proxies.update(map(place_of, attachment.entrance.services))
 
         # All statements are applied before a way is settled: that depends on whether any of them matched.
         self._node_way = self.statements.apply(self._ports.of_nodes, ["nodes"])
+        self._host_port_ways = {step: self._judge_host_ports(step) for step in _list_on_nodes(facts)}
         self._route_ways = defaultdict[Route, list[Way]](list)
         self._served_rules = defaultdict[Route, list[ServedRule]](list)
         self._passing_through = defaultdict[Hop, list[Way]](list)
@@ -105,7 +113,8 @@ class Survey:
         for rule in route.rules:
             for host in rule.hosts:
                 way = replace(unknown, hosts=(host,), backends=rule.backends)
-                yield self.statements.apply(way, list_names("class", name), host)
+                way = self.statements.apply(way, list_names("class", name), host)
+                yield self.statements.apply_to_route(way, ("class", name), way.hops[-1], host)
 
     def locate_route(self, route: Route) -> Route:
         """Return a route with its exposure and network paths, and with the Services that its backends forward to."""
@@ -140,12 +149,28 @@ class Survey:
         """Return a node with its `way` set: who can reach the node's ports."""
         return replace(node, way=self._settle(self._node_way))
 
+    def locate_workload(self, workload: Workload) -> Workload:
+        """Return a workload with its `way` set, if it has host ports or uses the host network."""
+        if not listens_on_nodes(workload):
+            return workload
+        return replace(workload, way=self.find_host_port_way(hop(workload.kind, workload)))
+
+    def find_host_port_way(self, workload: Hop) -> Way:
+        """Return who can reach the ports that a workload opens on its nodes."""
+        return self._settle(self._host_port_ways[workload])
+
+    def _judge_host_ports(self, workload: Hop) -> Way:
+        names = [*list_names("workload", f"{workload.namespace}/{workload.name}"), "nodes"]
+        return self.statements.apply(self.statements.doubt_unlisted(self._ports.of_nodes), names)
+
     def _settle(self, way: Way) -> Way:
         """Mark a non-public path `unknown` if a tunnel's rules weren't read, unless `exposure` says what's public."""
         if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
             return way
         names = [name_entry(way), *list_names(way.through, way.entrance), *way.hosts]
-        if self.tunnels.lacks_answer or not self.statements.settles_tunnels or self.statements.is_unsorted(names):
+        needs_entry = self.statements.doubts_others and way.through in GATEWAY_KINDS
+        is_unanswered = needs_entry or not self.statements.settles_tunnels or self.statements.is_unsorted(names)
+        if self.tunnels.lacks_answer or is_unanswered:
             return doubt(way, way.reason or self.tunnels.hidden)
         return way if way.zone == "unknown" else replace(way, is_stated=True, is_inferred=True)
 
@@ -160,9 +185,10 @@ class Survey:
         # The Service of a Gateway or an ingress controller is also public if any route through it is.
         if place_of(service) in self._entrances_by_service or is_owned_by_gateway:
             return [*self._list_entrance_ways(service, name), *_list_tailnet_ways(service, name)]
-        return [*self._list_direct_ways(service, name), *self._list_tunnel_ways(service, name)]
+        tunnelled = list(self._list_tunnel_ways(service, name))
+        return [*self._list_direct_ways(service, name, has_tunnel=bool(tunnelled)), *tunnelled]
 
-    def _list_direct_ways(self, service: Service, name: Untrusted) -> Iterator[Way]:
+    def _list_direct_ways(self, service: Service, name: Untrusted, *, has_tunnel: bool) -> Iterator[Way]:
         """Yield the path to a Service by an external address, a node port or a tailnet, as `exposure` corrects it."""
         names = list_names("service", name)
         observed = self._ports.of_service(service)
@@ -170,6 +196,8 @@ class Survey:
             names.append("nodes")
         if observed.zone != "inside" and observed.through != "tailnet":
             observed = replace(observed, through="service")
+        if not has_tunnel:  # otherwise its row of the list is ticked already, and gets no entry
+            observed = self.statements.doubt_unlisted(observed)
         way = self.statements.apply(observed, names)
         if way.zone != "inside":
             through = way.through or "tunnel"  # the owner says that it's reached, though it has no outside address
@@ -192,6 +220,8 @@ class Survey:
     def _list_entrance_ways(self, service: Service, name: Untrusted) -> list[Way]:
         """Return the network path to a gateway's Service, which is public if any route behind the gateway is."""
         direct = self._ports.of_service(service)
+        if place_of(service) not in self.proxies:
+            direct = self.statements.doubt_unlisted(direct)
         entrances = self._entrances_by_service.get(place_of(service)) or [Entrance("service", name)]
         ways = [
             self._judge_entrance(dataclasses.replace(entrance, services=(service,)), direct) for entrance in entrances
@@ -246,6 +276,14 @@ def _list_unfollowed_routes(facts: FactSet) -> Iterator[Route]:
     if not facts.deployments.was_asked:
         for application in seen(facts.declared_applications):
             yield from (route for route in application.routes if route.kind not in _FOLLOWED_KINDS)
+
+
+def _list_on_nodes(facts: FactSet) -> Iterator[Hop]:
+    """Yield what has host ports or uses the host network, in the cluster and in Git."""
+    for workload in filter(listens_on_nodes, seen(*pick(facts, WORKLOAD_FIELDS))):
+        yield hop(workload.kind, workload)
+    for application in () if facts.deployments.was_asked else seen(facts.declared_applications):
+        yield from list_declared_on_nodes(application)
 
 
 def _list_tailnet_ways(service: Service, name: Untrusted) -> Iterator[Way]:

@@ -66,6 +66,11 @@ def _read_container(entry: _Entry) -> Iterator[Line]:
         yield show(entry.container.name)
         if entry.container in entry.runner.init_containers:
             yield remark(mark("sidecar") if entry.container.is_sidecar else mark("init container"))
+        host_ports = entry.container.host_ports
+        for port in () if isinstance(host_ports, Missing) else host_ports:
+            yield remark(mark("host port {0}"), str(port), audience="private")
+        if entry.runner.template and entry.runner.template.host_network:
+            yield remark(mark("host network"), audience="private")
 
 
 def _read_image(entry: _Entry) -> Iterator[Line]:

@@ -43,5 +43,5 @@ def fingerprint_uptime(key: bytes | None, text: str) -> str:
 
 
 def _describe_exposure(stated: StatedExposure | None) -> str:
-    """Return the option in the words whose fingerprint histories have stored, which name no empty `unknown` list."""
-    return str(stated).replace(", unknown=())", ")")
+    """Return the option in the words whose fingerprint histories have stored, which lack the defaults of newer keys."""
+    return str(stated).replace(", others='network')", ")").replace(", unknown=())", ")")

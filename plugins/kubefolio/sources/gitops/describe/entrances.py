@@ -55,7 +55,9 @@ def read_network(
             facts["services"] += _find_services(chart_values, place)
         if not has_rendered_tunnel:
             facts["tunnels"] += _find_tunnels(chart_values, place)
-    facts["guessed"] = sorted(set(_list_hops(facts)) - written, key=str)
+        if _asks_for_host_ports(chart_values):
+            facts["on_nodes"].append(Hop(text(place.namespace), text(place.name), text("Helm release")))
+    facts["guessed"] = sorted(set(_list_hops(facts)) - written, key=str) + facts["on_nodes"]
     for obj in filter(describes_program, objects):
         facts["services"] += _find_services(obj.spec, place.of(obj)._replace(name=obj.name))
     facts["traefiks"] += _find_traefiks(values, place) or _find_traefik_classes(objects)
@@ -98,6 +100,21 @@ def _find_forwarders(obj: Obj, place: Place) -> Iterator[DeclaredForwarder]:
             if forwarder.is_in(image):
                 has_replicas = obj.kind not in ("Job", "CronJob") and obj.spec.get("replicas") not in _NONE
                 yield DeclaredForwarder(forwarder.name, text(place.namespace), has_replicas)
+
+
+def _asks_for_host_ports(values: Any) -> bool:  # noqa: ANN401  # any part of a chart's values
+    """Return whether Helm values switch on `hostNetwork` or set a `hostPort`, outside the parts that they disable."""
+    if isinstance(values, list):
+        return any(map(_asks_for_host_ports, values))
+    if not isinstance(values, dict) or values.get("enabled") is False:
+        return False
+    for key in ("hostNetwork", "hostPort"):
+        option = values.get(key)
+        if isinstance(option, dict):
+            option = option.get("enabled")
+        if isinstance(option, int) and option and values.get("hostIP") not in ("127.0.0.1", "::1"):
+            return True
+    return any(map(_asks_for_host_ports, values.values()))
 
 
 def _is_scaled_to_zero(values: Body) -> bool:
