@@ -14,7 +14,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import Software
 from kubefolio.measures import measure_all
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, applications, list_with_apart
 from tests.model.manifests import deployment, labels, read_world, service, thing
 from tests.privacy import public
 from tests.scenarios import scenario, without
@@ -25,7 +25,7 @@ HELM = {"meta.helm.sh/release-name": "shop", "meta.helm.sh/release-namespace": "
 
 def find(*objects: dict[str, Any]) -> dict[str, Application]:
     """Return the applications of a cluster with these objects, by name."""
-    return {one.name: one for one in applications(read_objects(objects))}
+    return {one.name: one for one in list_with_apart(read_objects(objects))}
 
 
 def parts(one: Application) -> list[str]:

@@ -7,7 +7,7 @@ import yaml
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import applications, list_units
 from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.model.software import our_software
@@ -34,7 +34,7 @@ def declare(tmp_path):
             source = content if isinstance(content, str) else in_folder(name)
             write(tmp_path, {f"argo/{name}.yaml": application(name, source)})
         declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
-        return applications(FactSet(declared_applications=declared))
+        return list_units(FactSet(declared_applications=declared))
 
     return read_applications
 
@@ -648,7 +648,7 @@ def test_the_name_of_a_cluster_does_not_hide_the_software(tmp_path, cluster):
             files[f"argo/{prefix}-{name}.yaml"] = unit.replace(
                 'server: "https://kubernetes.default.svc"', f"name: {cluster}"
             )
-    known = {one.name: one.software.id for one in applications(read_files(tmp_path, files)) if one.software}
+    known = {one.name: one.software.id for one in list_units(read_files(tmp_path, files)) if one.software}
     assert known == {f"{cluster}-{name}": name for name in names}
 
 
@@ -730,7 +730,7 @@ def test_what_runs_nothing_is_not_the_software_that_a_neighbour_installs(declare
 def test_a_local_chart_of_routes_tells_no_software_and_no_placeholder(tmp_path, host, hosts):
     ingress = thing("networking.k8s.io/v1", "Ingress", "web/s3") | {"spec": {"rules": [{"host": host}]}}
     files = {"ceph/Chart.yaml": "{name: ceph, version: 0.1.0}", "ceph/templates/in.yaml": dump_yaml(ingress)}
-    (ceph,) = applications(read_files(tmp_path, files))
+    (ceph,) = list_units(read_files(tmp_path, files))
     assert ceph.software is None
     assert [host for one in ceph.routes for host in one.hosts] == hosts
 

@@ -7,7 +7,7 @@ import pytest
 from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations.shared.evidence import Reference
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import applications, list_with_apart
 from kubefolio.pipeline.recording.states import take_state
 from tests.model.manifests import service, thing
 from tests.model.running import (
@@ -298,7 +298,7 @@ WITHOUT_PODS = {
 @pytest.mark.parametrize(("health", "objects"), WITHOUT_PODS.values(), ids=WITHOUT_PODS)
 def test_healthy_needs_something_that_exists(health, objects):
     facts = read_objects(objects)
-    assert [applications(edition)[0].health for edition in (facts, public(facts))] == [health, health]
+    assert [list_with_apart(edition)[0].health for edition in (facts, public(facts))] == [health, health]
 
 
 def test_a_stray_service_says_nothing_about_a_tunnel():

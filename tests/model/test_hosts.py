@@ -9,7 +9,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations import KINDS
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import applications, list_units
 from kubefolio.model.reach.suggestions import name_exactly
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
@@ -35,7 +35,7 @@ def declare(tmp_path):
             files = {f"argo/{name}.yaml": application(name, content if is_source else in_folder(name))}
             write(tmp_path, files if is_source else files | {f"{name}/all.yaml": yaml.safe_dump_all(content)})
         declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
-        return applications(FactSet(declared_applications=declared, exposure=exposure))
+        return list_units(FactSet(declared_applications=declared, exposure=exposure))
 
     return read_applications
 

@@ -1,15 +1,23 @@
 """Pages leave out the words of a name that only repeat the application's place."""
 
 import json
+from random import Random
 
 import pytest
+from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.kinship import ALIASED
+from kubefolio.facts.repository import Repository
 from kubefolio.model.applications import applications
+from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.base import World
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, thing
+from tests.model.test_gathering_git import declared, in_git
+from tests.privacy import public
 from tests.real.lopsided.site import write_dump
+from tests.scenarios.objects import found
 
 
 def deploy(place, path, image="runner", project="default"):
@@ -28,6 +36,11 @@ def deploy(place, path, image="runner", project="default"):
 def shorten(*deployed):
     facts = read_objects([item for objects in deployed for item in objects])
     return [application.short_name for application in applications(facts)]
+
+
+def abbreviate(*deployed):
+    facts = read_objects([item for objects in deployed for item in objects])
+    return [application.shortest or application.name for application in applications(facts)]
 
 
 @pytest.mark.parametrize(
@@ -59,12 +72,28 @@ def shorten(*deployed):
     ],
 )
 def test_the_rest_of_a_name_still_identifies_the_application(place, path, image, expected):
-    assert shorten(deploy(place, path, image, project="tenant")) == [expected]
+    assert abbreviate(deploy(place, path, image, project="tenant")) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("place", "path", "image", "expected"),
+    [
+        ("media/attic-media-jellyfin", "apps/attic/media/jellyfin", "jellyfin", "jellyfin"),
+        ("kube-system/metrics-server-in-cluster", "", "metrics-server", "metrics-server"),
+        ("logs/logs-loki-distributor", "logs/loki-distributor", "loki", "loki-distributor"),
+        ("ballot/ballot-portal", "apps/ballot-portal", "portal", "ballot-portal"),
+        ("ballot/ballot-public", "ballot/public", "public", "ballot-public"),
+        ("ballot/ballot-redis", "ballot/redis", "redis", "ballot-redis"),
+        ("books/ledger-attic", "ledger/overlays/attic", "runner", "ledger-attic"),
+    ],
+)
+def test_pages_only_shorten_the_name_of_known_software(place, path, image, expected):
+    assert shorten(deploy(place, path, image)) == [expected]
 
 
 def test_a_word_that_begins_most_names_is_the_cluster():
     names = ["ledger", "pantry", "quiz"]
-    assert shorten(*(deploy(f"tools/talos-{name}", f"apps/{name}") for name in names)) == names
+    assert abbreviate(*(deploy(f"tools/talos-{name}", f"apps/{name}") for name in names)) == names
 
 
 @pytest.mark.parametrize(("word", "others"), [("backend", []), ("payments", ["blog", "wiki"])])
@@ -84,11 +113,57 @@ def test_copies_of_one_product_keep_its_name():
 
 def test_two_applications_keep_the_words_that_tell_them_apart():
     both = [deploy(f"{team}/attic-{team}-quiz", f"attic/{team}/quiz") for team in ("blue", "red")]
-    assert shorten(*both) == ["blue-quiz", "red-quiz"]
+    assert abbreviate(*both) == ["blue-quiz", "red-quiz"]
 
 
 def test_no_application_takes_the_name_of_another():
-    assert shorten(deploy("blue/quiz", "blue/quiz"), deploy("red/red-quiz", "red/quiz")) == ["quiz", "red-quiz"]
+    assert shorten(deploy("blue/gitea", "blue/gitea"), deploy("red/red-gitea", "red/gitea")) == ["gitea", "red-gitea"]
+
+
+def test_namesakes_are_told_apart_by_their_namespaces():
+    tunnels = [deployment(f"{namespace}/cloudflared", annotations=helm(namespace)) for namespace in ("edge", "media")]
+    assert shorten(tunnels) == ["cloudflared (edge)", "cloudflared (media)"]
+
+
+def helm(namespace, release="cloudflared"):
+    return {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace}
+
+
+def test_copies_in_git_are_told_apart_by_their_environments_or_else_numbered():
+    copies = [declared("wiki", environments=(number,)) for number in (0, 1)]
+    copies += [declared("blog", file=file) for file in ("a.yaml", "b.yaml")]
+    repository = Repository("infra", "", "", None, 1, 1, shown_environments=("staging", "prod"))
+    facts = replace(in_git(*copies), repository=found(repository, source="gitops"))
+    labels = [application.short_name for application in applications(facts)]
+    assert labels == ["blog (1)", "blog (2)", "wiki (staging)", "wiki (prod)"]
+
+
+def draw_application(random, namespaces):
+    namespace = random.choice(namespaces)
+    software = random.choice(["gitea", "grafana", "jellyfin", "quiz"])
+    name = "-".join([*random.choice([[], ["attic"], ["attic", "tools"], ["tools"]]), software])
+    objects = deploy(f"{namespace}/{name}", f"attic/tools/{software}", software)
+    objects[0]["metadata"]["namespace"] = namespace  # so that two Applications can share a name
+    return (namespace, name), objects
+
+
+def label_in_public(by_place, choice):
+    facts = read_objects([item for objects in by_place.values() for item in objects])
+    edition = public(facts, software="publish", names=Choice(others="publish", **choice))
+    listed = [application for application in applications(edition) if not application.is_hidden]
+    assert len({application.short_name for application in listed}) == len(listed)
+    return {(each.namespace, each.name): each.short_name for each in listed if not ALIASED.search(each.name)}
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_labels_are_unique_and_no_private_application_changes_a_public_one(seed):
+    random = Random(seed)  # noqa: S311  # only test data
+    shown = dict(draw_application(random, ["tools", "media", "web"]) for _ in range(random.randint(2, 6)))
+    private = dict(draw_application(random, ["cellar", "vault"]) for _ in range(random.randint(1, 4)))
+    for name in ("attic-zebra", "attic-tools-okapi", "tools-quagga")[: random.randint(0, 3)]:
+        private["tools", name] = deploy(f"tools/{name}", f"attic/tools/{name}")
+    choice = {"hide": ("cellar", "vault"), "alias": ("zebra", "okapi", "quagga")}
+    assert label_in_public(shown | private, choice) == label_in_public(shown, choice)
 
 
 def test_names_are_shortened_without_gitops_and_after_a_removal():
@@ -109,14 +184,13 @@ def make_site(folder, names, *more, **options):
 
 
 @pytest.mark.slow
-def test_pages_have_the_short_name_and_addresses_and_files_the_full_one(tmp_path):
+def test_links_and_notes_accept_a_short_name_that_pages_do_not_use(tmp_path):
     site = make_site(tmp_path, {})
     site.write("docs/index.md", "# Home\n\n[One](app:quizzard), [two](app:media/attic-media-quizzard)\n")
     site.write("docs/apps/quizzard.md", "Restart it on Sundays.\n")
     site.succeed("build")
     assert site.read("site/index.html").count('href="applications/attic-media-quizzard/"') == 2
-    assert "<b>quizzard</b>" in site.read("site/architecture/index.html")
-    assert ">quizzard</a>" in site.read("site/applications/index.html")
+    assert "<b>attic-media-quizzard</b>" in site.read("site/architecture/index.html").replace("&#45;", "-")
     assert "Restart it on Sundays." in site.read("site/applications/attic-media-quizzard/index.html")
     assert '"attic-media-quizzard"' in site.read("site/applications/inventory.csv")
 
@@ -134,9 +208,10 @@ def test_a_link_by_the_short_name_neither_breaks_nor_reveals_a_private_applicati
 
 @pytest.mark.slow
 def test_a_hidden_application_changes_no_short_name(tmp_path):
-    site = make_site(tmp_path, {"hide": ["cellar"]}, *deploy("cellar/tools-quizzard", "tools/quizzard"))
+    both = [*deploy("media/media-gitea", "media/gitea"), *deploy("cellar/tools-gitea", "tools/gitea")]
+    site = make_site(tmp_path, {"hide": ["cellar"]}, *both)
     site.succeed("build")
-    assert "<b>quizzard</b>" in site.read("site/architecture/index.html")
+    assert "<b>gitea</b>" in site.read("site/architecture/index.html")
 
 
 @pytest.mark.slow

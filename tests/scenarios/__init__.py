@@ -16,7 +16,7 @@ from kubefolio.facts.cluster import ServerVersion
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.past.history import History, State
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.rendering.components.notice import Site
 from tests.scenarios.healthy import build_healthy
 from tests.scenarios.hostile import build_hostile, build_hostile_reasons
@@ -102,8 +102,8 @@ def scenario(name: str) -> FactSet:
 
 
 def deliver(*delivered: GitopsApplication, **fields: Reading[Any]) -> tuple[Application, ...]:
-    """Return the applications of a cluster with these Argo CD Applications and `fields`."""
-    return applications(msgspec.structs.replace(scenario("empty"), argocd_applications=found(*delivered), **fields))
+    """Return all that has a page in a cluster with these Argo CD Applications and `fields`."""
+    return list_with_apart(msgspec.structs.replace(scenario("empty"), argocd_applications=found(*delivered), **fields))
 
 
 def without(facts: FactSet, *fields: str, cause: str = "forbidden") -> FactSet:

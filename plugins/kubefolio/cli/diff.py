@@ -33,7 +33,7 @@ from kubefolio.integrations import KINDS
 from kubefolio.measures import load_catalogue
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
-from kubefolio.model.applications import Application, applications, list_copies
+from kubefolio.model.applications import Application, list_copies, list_with_apart
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import has_only_git, state_exposure
@@ -249,7 +249,9 @@ def _take_side(source: FactSet | State, *, has_day: bool) -> Side:
         places = [reading.origin.partial for field, reading in readings(source) if field in state.gaps]
         extent = repr(places or (list_unread(source), list_broken_files(source)))
         state = msgspec.structs.replace(state, gaps=dict.fromkeys(state.gaps, extent))
-    by_name = {f"{application.name}{suffix}": application for application, suffix in list_copies(applications(source))}
+    by_name = {
+        f"{application.name}{suffix}": application for application, suffix in list_copies(list_with_apart(source))
+    }
     return Side(state, by_name, find_dependencies(source), unread)
 
 

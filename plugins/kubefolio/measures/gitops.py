@@ -9,7 +9,14 @@ from kubefolio.facts.base import Missing, NotReadError, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import known_gitops_applications
 from kubefolio.measures.base import Bounds, Measure, Value, Windowed, share
-from kubefolio.model.applications import Application, applications, is_switched_off, may_have_dead_end
+from kubefolio.model.applications import (
+    Application,
+    applications,
+    is_switched_off,
+    list_apart,
+    list_exposed_apart,
+    may_have_dead_end,
+)
 from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
@@ -26,6 +33,8 @@ OBJECT_RULE = (
 
 BY_CONTROLLER = ("synced", "out_of_sync", "automated")
 """Only Argo CD and Flux tell these."""
+_OF_FAILURES = ("degraded", "out_of_sync")
+"""These also count the units that run nothing, whose failures would otherwise be in no number."""
 
 
 def _applications(suffix: str, title: str, definition: str, holds: Callable[[Application], bool]) -> Measure:
@@ -33,6 +42,8 @@ def _applications(suffix: str, title: str, definition: str, holds: Callable[[App
 
     def count(facts: FactSet) -> Value | Windowed:
         everything = applications(facts)
+        if suffix in _OF_FAILURES:
+            everything += tuple(filter(holds, list_apart(facts)))
         is_seen = any(application.gitops or application.workloads for application in everything)
         if suffix != "total" and not is_seen and isinstance(facts.deployments.value, Missing):
             return facts.deployments.value
@@ -68,7 +79,8 @@ def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:
 
 
 def _count_on_internet(facts: FactSet) -> Value:
-    counted = [application for application in applications(facts) if not is_only_entrance(application.ways)]
+    every = (*applications(facts), *list_exposed_apart(facts))
+    counted = [application for application in every if not is_only_entrance(application.ways)]
     for application in counted:
         if isinstance(application.exposure, NotKnown):
             return application.exposure.reason
@@ -77,9 +89,9 @@ def _count_on_internet(facts: FactSet) -> Value:
 
 def _count_declared(facts: FactSet) -> int:
     declared = facts.declared_applications.known
-    count = sum(application.is_application for application in declared)
-    check_unread(facts, count)
-    return count
+    listed = [application for application in declared if application.is_application]
+    check_unread(facts, len(listed))
+    return sum(not application.runs_nothing for application in listed)
 
 
 def _share(facts: FactSet) -> Value | Windowed:
@@ -107,8 +119,8 @@ MEASURES = (
         "total",
         "Applications",
         "Workloads, grouped by what deploys them (Argo CD, Flux or Helm), or else by their labels, names and "
-        "namespace. Unrelated programs that are synced together count separately. App-of-apps parents aren't counted, "
-        "and the owner can split or merge applications.",
+        "namespace. Unrelated programs that are synced together count separately. App-of-apps parents and folders "
+        "that run nothing aren't counted, and the owner can split or merge applications.",
         lambda _: True,
     ),
     _applications(
@@ -126,14 +138,16 @@ MEASURES = (
     _applications(
         "degraded",
         "Applications degraded",
-        "Applications with failing or missing pods, a failed update or job, or a failure in Argo CD or Flux.",
+        "Applications with failing or missing pods, a failed update or job, or a failure in Argo CD or Flux. "
+        "A folder that runs nothing counts if it fails.",
         lambda application: application.health == "Degraded",
     ),
     Measure(
         "applications.internet",
         "Applications open to the internet",
         "Applications that are reachable from the internet, according to the cluster's objects or the owner. Gateways "
-        "don't count. It isn't measured while any application's exposure is unknown.",
+        "don't count, but a folder with only a route out of the cluster does. It isn't measured while any "
+        "application's exposure is unknown.",
         _count_on_internet,
         adds_up=True,
     ),
@@ -146,7 +160,8 @@ MEASURES = (
     _applications(
         "out_of_sync",
         "Applications out of sync",
-        "Applications that differ from Git, as compared by Argo CD or Flux, or by the versions that run.",
+        "Applications that differ from Git, as compared by Argo CD or Flux, or by the versions that run. A folder "
+        "that runs nothing counts if it differs.",
         lambda application: application.sync == "OutOfSync",
     ),
     _applications(
@@ -172,7 +187,8 @@ MEASURES = (
     Measure(
         "git.applications",
         "Applications declared in Git",
-        "Applications that Git declares with Argo CD, Flux or plain manifests, without app-of-apps parents.",
+        "Applications that Git declares with Argo CD, Flux or plain manifests, without app-of-apps parents and "
+        "folders that run nothing.",
         _count_declared,
     ),
     Measure(

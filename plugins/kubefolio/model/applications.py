@@ -1,26 +1,38 @@
 """The applications of a cluster, whether Argo CD, Flux, Helm or a person deployed them.
 
 `facts.grouping` decides which objects form one application. The corrections in `mkdocs.yml` are applied last.
+A unit that runs nothing is no application: it joins the one that it serves, or is listed apart.
 
 With only Git or only the cluster, the lists can differ. Besides the common cases in the manual:
 
 - Only Git can divide an Application or Kustomization whose workloads are unread, or in another cluster.
 - A route to KEDA's interceptor belongs to the application in Git, and to KEDA in the cluster.
 - Git gives the PVCs of a StatefulSet's first 32 replicas.
+- Only the cluster shows that manifests in another repository have no workloads, or that a Gateway has its own pods.
 - Only the cluster lists the controllers from `flux bootstrap`.
 """
 
-from collections.abc import Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from msgspec.structs import asdict
 
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.grouping.idle import IdleUnit
+from kubefolio.facts.kinship import ALIASED, has_hidden_alias
 from kubefolio.facts.merge import seen
 from kubefolio.facts.recognised import Identity
 from kubefolio.facts.software import Group, Software
 from kubefolio.model.application_type import Application
 from kubefolio.model.draft import Draft
 from kubefolio.model.exposure import judge_ways, list_ways
-from kubefolio.model.grouping.drafts import list_drafts
+from kubefolio.model.grouping.drafts import combine, list_drafts_with_steps
+from kubefolio.model.grouping.idle_units import name_unit
+from kubefolio.model.grouping.namesakes import find_qualifiers
 from kubefolio.model.grouping.short_names import add_short_names, find_stems
+from kubefolio.model.ownership import Key
 from kubefolio.model.reach.dead_ends import find_route_gap
 from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
 from kubefolio.model.software import find_reworded, plain, reword, software_catalogue
@@ -44,22 +56,151 @@ from kubefolio.model.zones import locate
 __all__ = ["COMMIT", "SHARED_BY", "Application", "applications", "list_copies"]
 
 
-@once
+_Place = tuple[str, str]
+
+
+class _Listing(NamedTuple):
+    applications: tuple[Application, ...]
+    apart: tuple[Application, ...]
+    units: Mapping[Application, Application]
+    idle: tuple[IdleUnit, ...]
+
+
 def applications(facts: FactSet) -> tuple[Application, ...]:
-    """Return every application, sorted by name, without those that only contain others (app-of-apps)."""
+    """Return every application, sorted by name: not what only contains others (app-of-apps), or runs nothing."""
+    return _list_all(facts).applications
+
+
+def list_apart(facts: FactSet) -> tuple[Application, ...]:
+    """Return the units that run nothing and belong to no application, sorted by name."""
+    return _list_all(facts).apart
+
+
+@once
+def list_with_apart(facts: FactSet) -> tuple[Application, ...]:
+    """Return all that can have a page: the applications, and the units that are listed apart."""
+    return tuple(dict.fromkeys(index_units(facts).values()))
+
+
+def list_units(facts: FactSet) -> tuple[Application, ...]:
+    """Return the applications and the units that run nothing, before any of those has joined an application.
+
+    The owner's choices are about these: hiding a folder of routes doesn't hide the application behind them.
+    """
+    return tuple(index_units(facts))
+
+
+def index_units(facts: FactSet) -> Mapping[Application, Application]:
+    """Return, for each of `list_units`, what's listed for it: an application, or a unit that's listed apart."""
+    return _list_all(facts).units
+
+
+def list_idle_units(facts: FactSet) -> tuple[IdleUnit, ...]:
+    """Return the units that run nothing, each with the application that it serves."""
+    return _list_all(facts).idle
+
+
+@once
+def list_exposed_apart(facts: FactSet) -> tuple[Application, ...]:
+    """Return the units that are listed apart and have an address which leads to no application, as to a NAS."""
+    exposed = [unit for unit in list_apart(facts) if unit.has_address]
+    counted = {way.hops for application in applications(facts) for way in application.ways} if exposed else set()
+    return tuple(unit for unit in exposed if any(way.through and way.hops not in counted for way in unit.ways))
+
+
+def may_join(unit: _Place, served: _Place) -> bool:
+    """Return whether a unit may be shown as a part of an application, given their namespaces and public names.
+
+    Not if either is hidden, or if the unit's name would tell what's behind the application's alias.
+    """
+    if any(map(has_hidden_alias, (*unit, *served))):
+        return False
+    return bool(ALIASED.search(unit[1])) or not ALIASED.search(served[1])
+
+
+@once
+def _list_all(facts: FactSet) -> _Listing:
     facts = locate(facts)
-    drafts = list_drafts(facts)
+    drafts = list_drafts_with_steps(facts)
+    units = _finish_units([draft for draft in drafts if draft.has_page], facts)
+    steps = {draft: _finish(draft, facts, None, "", None) for draft in drafts if not draft.has_page}
+    listed = units | steps
+    homes = {}
+    for draft, serving in _index_serving(listed).items():
+        listed[draft] = _join(listed[draft], combine(draft, serving), [listed.pop(unit) for unit in serving], facts)
+        homes.update(dict.fromkeys(serving, draft))
+    qualifiers = find_qualifiers(each for each in listed.values() if not each.runs_nothing)
+    for draft, application in listed.items():
+        if application in qualifiers:
+            listed[draft] = replace(application, qualifier=qualifiers[application])
+    return _Listing(
+        applications=tuple(each for each in listed.values() if not each.runs_nothing),
+        apart=tuple(sorted((each for each in listed.values() if each.runs_nothing), key=_rank)),
+        units={unit: listed[homes.get(draft, draft)] for draft, unit in units.items()},
+        idle=tuple(_describe_idle(drafts)),
+    )
+
+
+def _rank(application: Application) -> tuple[str, str, Key]:
+    return application.name, application.namespace, application.key
+
+
+def _finish_units(drafts: Sequence[Draft], facts: FactSet) -> dict[Draft, Application]:
+    """Return the application of each draft, sorted by name."""
     namespace_teams = {str(namespace.name): namespace.team for namespace in seen(facts.namespaces)}
     identities = {(each.namespace, each.name, each.environments): each for each in facts.identities}
-    finished = []
+    finished = {}
     for draft, software in zip(drafts, recognise_software(drafts, facts), strict=True):
         team = _find_team(draft) or namespace_teams.get(draft.namespace, "")
         is_stated = software in facts.software  # the owner's entries are added after redaction
         identity = identities.get((draft.namespace, draft.stated_name or draft.name, draft.environments))
-        finished.append(_finish(draft, facts, software, team, None if is_stated else identity))
-    finished.sort(key=lambda application: (application.name, application.namespace, application.key))
+        finished[draft] = _finish(draft, facts, software, team, None if is_stated else identity)
+    ordered = sorted(finished, key=lambda draft: _rank(finished[draft]))
+    every = [finished[draft] for draft in ordered]
     renamed = {draft.stated_name for draft in drafts}
-    return tuple(add_short_names(finished, renamed, find_stems(finished, facts)))
+    return dict(zip(ordered, add_short_names(every, renamed, find_stems(every, facts)), strict=True))
+
+
+def _index_serving(units: Mapping[Draft, Application]) -> dict[Draft, list[Draft]]:
+    """Return the units that join each application. One that the owner has renamed or added to stays as it is."""
+    wholes = {part: draft for draft in units for part in (draft, *draft.merged)}
+    serving = defaultdict[Draft, list[Draft]](list)
+    for draft, unit in units.items():
+        if draft.serves is None or draft.stated_name or draft.merged:
+            continue
+        whole = wholes[draft.serves]
+        if may_join((unit.namespace, unit.name), (units[whole].namespace, units[whole].name)):
+            serving[whole].append(draft)
+    return serving
+
+
+def _join(application: Application, whole: Draft, units: Sequence[Application], facts: FactSet) -> Application:
+    """Return an application with the objects, the exposure and the failures of the units that serve it."""
+    combined = _finish(whole, facts, application.software, application.team, None)
+    # Argo CD keeps a unit Progressing for as long as an Ingress has no address, so only failures carry over.
+    judged = combined if combined.health in ("Degraded", "Missing") else application
+    return replace(
+        application,
+        joined=tuple(units),
+        services=combined.services,
+        routes=combined.routes,
+        claims=combined.claims,
+        ways=combined.ways,
+        exposure=combined.exposure,
+        zone=combined.zone,
+        health=judged.health,
+        health_verdict=judged.health_verdict,
+        git_verdict=combined.git_verdict,
+        declarations=combined.declarations,
+    )
+
+
+def _describe_idle(drafts: Iterable[Draft]) -> Iterator[IdleUnit]:
+    for draft in drafts:
+        for part in (draft, *draft.merged):
+            if part.runs_nothing:
+                served = name_unit(part.serves) if part.serves else None
+                yield IdleUnit(**asdict(name_unit(part)), serves=served)
 
 
 def list_copies(known: Iterable[Application]) -> Iterator[tuple[Application, str]]:
@@ -119,6 +260,8 @@ def _finish(
         declarations=tuple(part.declared for part in (draft, *draft.merged) if part.declared),
         environments=draft.environments,
         manifests=find_manifests(draft, facts),
+        runs_nothing=all(part.runs_nothing for part in (draft, *draft.merged)),
+        has_page=draft.has_page,
     )
 
 

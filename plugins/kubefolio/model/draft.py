@@ -67,6 +67,11 @@ class Draft:
     """The image whose tag is the application's version, if `mkdocs.yml` names one."""
     environments: tuple[str, ...] = ()
     """The environments that deploy the application, such as `prod`, if a site built from Git alone shows several."""
+    runs_nothing: bool = False
+    serves: "Draft | None" = None
+    """The application that it belongs to, if it runs nothing."""
+    has_page: bool = True
+    """False for a Flux Kustomization without workloads, which is no application even if it may run something."""
 
     def declare(self, declared: Declared | None) -> None:
         """Attach the application's declaration in Git, with the grouping reasons and former names found there."""

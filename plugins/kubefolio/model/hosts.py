@@ -3,7 +3,7 @@
 from collections import Counter
 
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 
 
 def list_own_hosts(facts: FactSet, application: Application) -> set[str]:
@@ -19,4 +19,4 @@ def _list_hosts(application: Application) -> set[str]:
 @once
 def _count_users(facts: FactSet) -> Counter[str]:
     """Return how many applications have a route for each host."""
-    return Counter(host for application in applications(facts) for host in _list_hosts(application))
+    return Counter(host for application in list_with_apart(facts) for host in _list_hosts(application))

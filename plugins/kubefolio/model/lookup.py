@@ -2,6 +2,7 @@
 
 A spelling is a name, alone or after a namespace: `wiki` or `family/wiki`. With several clusters, a cluster's name
 may stand before either. The name is the full one, a former one, a short one, or the folder of the application's page.
+The names of a unit that runs nothing mean the application that it has joined.
 """
 
 import hashlib
@@ -12,7 +13,7 @@ from itertools import product
 from typing import TypeVar
 
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 
 _Named = TypeVar("_Named")
 Index = Mapping[str, list[Application]]
@@ -31,12 +32,18 @@ def index_by_name(known: Sequence[Application]) -> dict[str, list[Application]]:
     full: dict[str, list[Application]] = {}
     former: dict[str, list[Application]] = {}
     short: dict[str, list[Application]] = {}
+    joined: dict[str, list[Application]] = {}
+    joined_short: dict[str, list[Application]] = {}
     for application, folder in name_folders(known).items():
         home = application.namespace
         _add(full, application, product([home], (application.name, folder)))
         _add(former, application, (*application.former, *product([home], application.former_names)))
         _add(short, application, product([home], application.abbreviations))
-    return short | former | full
+        for unit in application.joined:
+            if unit.has_page:
+                _add(joined, application, ((unit.namespace, unit.name), *unit.former))
+                _add(joined_short, application, product([unit.namespace], unit.abbreviations))
+    return joined_short | short | joined | former | full
 
 
 def _add(index: dict[str, list[Application]], application: Application, places: Iterable[tuple[str, str]]) -> None:
@@ -44,13 +51,15 @@ def _add(index: dict[str, list[Application]], application: Application, places: 
     for namespace, name in places:
         spellings += [name, f"{namespace}/{name}"] if namespace else [name]
     for spelling in dict.fromkeys(spellings):
-        index.setdefault(spelling, []).append(application)
+        meant = index.setdefault(spelling, [])
+        if application not in meant[-1:]:
+            meant.append(application)
 
 
 @once
 def index_listed(facts: FactSet) -> Index:
     """Return the applications that aren't hidden, by spelling; raise NotReadError if they weren't read."""
-    return index_by_name([application for application in applications(facts) if not application.is_hidden])
+    return index_by_name([application for application in list_with_apart(facts) if not application.is_hidden])
 
 
 def list_readings(written: str, cluster: str) -> tuple[str, str]:

@@ -11,6 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image, repository_path
 from kubefolio.facts.kinship import (
     STORE_IMAGES,
+    has_hidden_alias,
     is_bundle,
     is_collection,
     is_companion,
@@ -206,7 +207,8 @@ def _has_only_other_jobs(draft: Draft, software: Software, catalogue: SoftwareCa
 
 def _find_shared_prefixes(drafts: Sequence[Draft]) -> set[str]:
     """Return the prefixes that many application names share: a word, a group like `my-apps`, or a cluster's name."""
-    counts = Counter(prefix for draft in drafts for prefix in list_prefixes(draft.name)[1:])
+    names = [draft.name for draft in drafts if not has_hidden_alias(f"{draft.namespace}/{draft.name}")]
+    counts = Counter(prefix for name in names for prefix in list_prefixes(name)[1:])
     clusters = {draft.declared.application.destination for draft in drafts if draft.declared}
     clusters.update(draft.gitops.destination_cluster for draft in drafts if draft.gitops)
     shared = (prefix for prefix, count in counts.items() if count >= SHARED_BY)

@@ -11,7 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.software import Group, Software
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import list_with_apart
 from kubefolio.model.platform import platform
 from kubefolio.model.software import reword, software_catalogue
 from kubefolio.model.version import SUITES
@@ -90,7 +90,7 @@ def _from_images(facts: FactSet) -> Iterator[Recognised]:
 
 
 def _from_applications(facts: FactSet) -> Iterator[Recognised]:
-    all_applications = attempt(lambda: applications(facts))
+    all_applications = attempt(lambda: list_with_apart(facts))
     if isinstance(all_applications, Missing):
         return
     for application in all_applications:

@@ -19,7 +19,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import FLUX_ITSELF
 from kubefolio.facts.software import Software
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_units
 from kubefolio.model.declared import list_unread
 from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.software import our_software
@@ -38,7 +38,7 @@ _CHECKSUMS = 1000
 
 def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bool] = lambda _: False) -> Sample:
     """Return the platform software in facts that were read from Git alone."""
-    declared = attempt(lambda: applications(facts))
+    declared = attempt(lambda: list_units(facts))
     if isinstance(declared, Missing) or not declared:
         return Sample(day)
     engines = {application.engine for application in seen(facts.declared_applications)}

@@ -21,7 +21,7 @@ from kubefolio.privacy.aliases import ALIAS
 
 _T = TypeVar("_T")
 _SORTED: dict[type, tuple[str, ...]] = {
-    FactSet: ("groups", "roles", "identities", "forecast", *(name for name, _ in readings(FactSet()))),
+    FactSet: ("groups", "roles", "identities", "idle_units", "forecast", *(name for name, _ in readings(FactSet()))),
     Reading: ("value",),
     Advice: ("steps", "holdouts"),
     ApplicationSet: ("applications",),

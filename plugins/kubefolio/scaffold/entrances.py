@@ -14,7 +14,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import GatewayListener, Route
 from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.traefik.middlewares import find_chain
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import list_with_apart
 from kubefolio.model.reach.suggestions import rate_entrance
 from kubefolio.model.zones import locate
 
@@ -150,7 +150,7 @@ def is_ambiguous(entrances: list[Entrance]) -> bool:
 
 def find_open_routes(facts: FactSet) -> tuple[Route, ...]:
     """Return the routes that expose applications to the internet."""
-    known = attempt(lambda: applications(facts))
+    known = attempt(lambda: list_with_apart(facts))
     if isinstance(known, Missing):
         return ()
     routes: list[Route] = []

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
@@ -79,7 +80,8 @@ def two_applications() -> FactSet:
 
 
 def nothing() -> FactSet:
-    return world(objects=())
+    """Return a cluster whose application has no workloads, since its operator hasn't started any."""
+    return world(objects=(ManagedObject(U("acme.example"), U("Warehouse"), U("shop"), U("web")),))
 
 
 def in_default() -> FactSet:

@@ -14,7 +14,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
 from kubefolio.measures.promql import BY_ID
 from kubefolio.measures.queries import STEP_OF_USE_S, WORKLOAD
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import list_with_apart
 from kubefolio.rendering.components.usage import USES, Use
 from kubefolio.rendering.pages.base import World
 from tests.scenarios import scenario, without
@@ -51,7 +51,7 @@ def points(*values: float | None) -> tuple[Point, ...]:
 
 
 def used(world: FactSet, name: str) -> tuple[Use, ...]:
-    one = next(one for one in applications(world) if one.name == name)
+    one = next(one for one in list_with_apart(world) if one.name == name)
     return World(world).usage[one]
 
 

@@ -78,7 +78,7 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     files["proxied/all.yaml"] = server("proxied") + route.replace("kibana", "proxied")
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
-    assert shown == {"With a route or open port": ["kibana", "proxied", "search"], "No route found": ["wiki"]}
+    assert shown == {"With a route or open port": ["proxied", "search"], "No route found": ["wiki"]}
     assert "No exposure found" not in draw_map(World(read_folders(tmp_path, files), SITE), "index.md")
 
 

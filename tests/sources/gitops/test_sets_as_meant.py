@@ -51,6 +51,13 @@ def test_a_fixed_word_is_neither_shown_nor_published(template, tmp_path):
     assert not [name for name in redactor(facts).names.list_undecided() if "plex" in name]
 
 
+def test_a_fixed_word_stays_if_it_may_name_the_product(tmp_path):
+    application_set = build_set("ballot-{{app}}")
+    application_set["spec"]["template"]["spec"]["destination"]["namespace"] = "ballot"
+    own = {"apps/quillon/app.yaml": deployment("ballot/quillon", "ballot/quillon:1.0")}
+    assert list_short_names(read_set(tmp_path, application_set, **own)) == ["gitea", "plex"]
+
+
 @pytest.mark.parametrize("choice", ["alias", "hide"])
 @pytest.mark.parametrize("name", ["zorbix-plex", "plex"])
 def test_the_owners_choice_stays_also_after_a_snapshot(choice, name, tmp_path):

@@ -12,7 +12,7 @@ from kubefolio.cli.terminal.output import count, shorten
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, applications, list_apart
 from kubefolio.model.exposure import find_exposure_gap
 from kubefolio.model.reach.statements import name_entry
 from kubefolio.model.reach.suggestions import (
@@ -123,7 +123,7 @@ def has_question(facts: FactSet) -> bool:
 
 
 def _list_applications(facts: FactSet) -> tuple[Application, ...]:
-    known = attempt(lambda: applications(facts))
+    known = attempt(lambda: applications(facts) + list_apart(facts))
     return () if isinstance(known, Missing) else known
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from kubefolio.facts.factset import FactSet, once
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.dependencies.edges import KINDS, Dependency, Kind, Resource, Target, software_id
 from kubefolio.model.dependencies.evidence import Evidence
 from kubefolio.model.dependencies.roles import IDENTITY_PROVIDERS, ROLES
@@ -58,15 +58,16 @@ def find_dependencies(facts: FactSet) -> Dependencies:
 def _list_candidates(facts: FactSet) -> list[Dependency]:
     """Return the edges that are seen or stated in each environment. An application that names none is in all."""
     by_environment = defaultdict[str, list[Application]](list)
-    everywhere = sorted({name for application in applications(facts) for name in application.environments}) or [""]
-    for application in applications(facts):
+    everywhere = sorted({name for application in list_with_apart(facts) for name in application.environments}) or [""]
+    for application in list_with_apart(facts):
         for environment in application.environments or everywhere:
             by_environment[environment].append(application)
     candidates: list[Dependency] = []
     for environment, users in by_environment.items():
-        evidence = Evidence(facts, applications(facts), environment)
+        evidence = Evidence(facts, list_with_apart(facts), environment)
         for user in users:
-            candidates.extend(evidence.list_uses(user))
+            if not user.runs_nothing:  # or more applications would use something than there are
+                candidates.extend(evidence.list_uses(user))
         candidates += list(_list_added(facts, users, [edge.used for edge in candidates]))
     return candidates
 
@@ -100,7 +101,7 @@ def _rank(edge: Dependency) -> tuple[str, bool, int, str, bool]:
 
 
 def _list_added(facts: FactSet, users: Sequence[Application], targets: Sequence[Target]) -> Iterator[Dependency]:
-    anywhere = {_place(target): target for target in (*targets, *applications(facts))}
+    anywhere = {_place(target): target for target in (*targets, *list_with_apart(facts))}
     here = {_place(user): user for user in users}
     for edge in facts.stated_edges:
         user = here.get(edge.user)

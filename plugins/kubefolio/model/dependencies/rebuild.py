@@ -10,7 +10,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication, DeclaredSource
 from kubefolio.facts.software import plain
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.model.dependencies import find_dependencies
@@ -124,7 +124,7 @@ def list_circles(facts: FactSet) -> list[list[Application]]:
 
 def _index_needs(facts: FactSet, kinds: Collection[Kind]) -> dict[Application, set[Application]]:
     """Return the applications that each local application needs: by `dependsOn`, or a dependency of these kinds."""
-    listed = (application for application in applications(facts) if not application.is_hidden)
+    listed = (application for application in list_with_apart(facts) if not application.is_hidden)
     here = [application for application in listed if application.is_local or not application.gitops]
     local = frozenset(here)
     awaited = index_awaited(facts)

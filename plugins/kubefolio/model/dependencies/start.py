@@ -7,7 +7,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.zones import has_only_git
 
 _Unit = tuple[str, str]
@@ -18,7 +18,7 @@ _Unit = tuple[str, str]
 def index_awaited(facts: FactSet) -> Mapping[Application, list[Application]]:
     """Return the applications that Flux waits for before it applies each one, sorted by name."""
     units = _Units(facts)
-    return {application: units.list_awaited(application) for application in applications(facts)}
+    return {application: units.list_awaited(application) for application in list_with_apart(facts)}
 
 
 class _Units:
@@ -32,7 +32,7 @@ class _Units:
         else:
             self._read_cluster(facts)
         self._members = defaultdict[_Unit, list[Application]](list)
-        for application in applications(facts):
+        for application in list_with_apart(facts):
             for unit in self._list_appliers(application):
                 self._members[unit].append(application)
 

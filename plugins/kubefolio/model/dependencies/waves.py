@@ -8,7 +8,7 @@ from kubefolio.facts.delivery import GitopsApplication, ManagedObject
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 
 NO_PARENT = ""
 """Stands for whatever else makes Applications: ApplicationSets, or a person. Their waves are only the owner's wish."""
@@ -27,7 +27,7 @@ def index_waves(facts: FactSet) -> Mapping[Application, Mapping[str, int]]:
     in_cluster = _index_cluster(facts)
     in_git = _index_git(facts)
     waves = {}
-    for application in applications(facts):
+    for application in list_with_apart(facts):
         if application.deployed_by != "Argo CD":
             continue
         if application.gitops:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import product
 
 from kubefolio.facts.factset import FactSet
@@ -11,6 +12,7 @@ from kubefolio.model.declared import index_declared
 from kubefolio.model.draft import Draft
 from kubefolio.model.grouping.gathering import gather
 from kubefolio.model.grouping.gathering_git import gather_declared
+from kubefolio.model.grouping.idle_units import mark_idle_units
 from kubefolio.model.grouping.sign_in_hosts import drop_guarded_hosts
 from kubefolio.model.zones import has_only_git
 
@@ -18,14 +20,32 @@ _OBJECTS = ("workloads", "pods", "services", "routes", "claims", "ways", "schedu
 
 
 def list_drafts(facts: FactSet) -> list[Draft]:
-    """Return every application with its objects."""
-    drafts = gather_declared(facts) if has_only_git(facts) else gather(facts, index_declared(facts))
-    drafts = _correct(drafts, facts.corrections)
+    """Return every application with its objects, and the units that run nothing."""
+    return [draft for draft in list_drafts_with_steps(facts) if draft.has_page]
+
+
+def list_drafts_with_steps(facts: FactSet) -> list[Draft]:
+    """Return what `list_drafts` does, and the Flux Kustomizations that run nothing."""
+    if has_only_git(facts):
+        gathered = gather_declared(facts, with_steps=True)
+    else:
+        gathered = gather(facts, index_declared(facts), with_steps=True)
+    mark_idle_units(gathered, facts)
+    steps = [draft for draft in gathered if draft.runs_nothing and not draft.has_page]
+    drafts = _correct([draft for draft in gathered if draft.has_page], facts.corrections)
     drop_guarded_hosts(drafts)
     if facts.edition == "public":
         for draft in drafts:
             _hide_heir(draft)
-    return drafts
+    return drafts + steps
+
+
+def combine(application: Draft, units: Sequence[Draft]) -> Draft:
+    """Return a copy of an application with the objects of the units that serve it."""
+    whole = replace(application, former=list(application.former), merged=[*application.merged, *units])
+    for unit in units:
+        _add_objects(whole, unit)
+    return whole
 
 
 def _hide_heir(draft: Draft) -> None:
@@ -68,9 +88,13 @@ def _pair(copies: Sequence[Draft], others: Sequence[Draft]) -> list[tuple[Draft,
     return [(draft, other) for draft, other in pairs if set(draft.environments) & set(other.environments)] or pairs
 
 
-def _merge(draft: Draft, other: Draft) -> None:
+def _add_objects(draft: Draft, other: Draft) -> None:
     for field in _OBJECTS:
         setattr(draft, field, list(dict.fromkeys(getattr(draft, field) + getattr(other, field))))
+
+
+def _merge(draft: Draft, other: Draft) -> None:
+    _add_objects(draft, other)
     draft.former += [(other.namespace, other.name), *other.former]
     draft.bonds.add("stated")
     draft.merged.append(other)

@@ -43,16 +43,19 @@ VERSION = re.compile(r"v?\d+\.\d.*")
 _OUTSIDE_TEMPLATE = ("kind", "name", "owner", "tracking", "desired", "ready", "progress", "created_at", "template_from")
 
 
-def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> list[Draft]:
+def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared], *, with_steps: bool = False) -> list[Draft]:
     """Return the applications of a cluster, each with its objects.
 
-    What only deploys others, like a Kustomization without pods, is left out. If the cluster uses Argo CD or Flux,
-    so is what was applied by hand and has no Service or PVC.
+    What only deploys others, like a Kustomization without pods, is left out, unless `with_steps` asks for those that
+    weren't divided. If the cluster uses Argo CD or Flux, so is what was applied by hand and has no Service or PVC.
     """
     grouping = _start(facts, declared)
-    drafts = [draft for draft in grouping.collect() if not draft.is_step]
-    for draft in drafts:
-        draft.images = list_running_images(draft, facts)
+    drafts = []
+    for draft in grouping.collect():
+        draft.has_page = not draft.is_step
+        if draft.has_page or (with_steps and not draft.is_divided):
+            draft.images = list_running_images(draft, facts)
+            drafts.append(draft)
     if grouping.has_controller:
         return [draft for draft in drafts if not draft.is_leftover]
     return drafts

@@ -21,12 +21,16 @@ _PLACEHOLDER = re.compile(r"[${<\s]")
 _NOT_IN_GIT = Missing("Git doesn't declare the claim", "undecidable")
 
 
-def gather_declared(facts: FactSet) -> list[Draft]:
-    """Return the applications that Git declares."""
+def gather_declared(facts: FactSet, *, with_steps: bool = False) -> list[Draft]:
+    """Return the applications that Git declares; `with_steps` adds the Flux Kustomizations that run nothing."""
     declarations = list_declared(facts)
-    drafts = [_start(facts, declared) if declared.application.is_application else None for declared in declarations]
+    drafts: list[Draft | None] = []
+    for declared in declarations:
+        application = declared.application
+        is_idle_step = with_steps and application.role == "kustomization" and application.runs_nothing
+        drafts.append(_start(facts, declared) if application.is_application or is_idle_step else None)
     listed = list(filter(None, drafts))
-    check_unread(facts, len(listed))
+    check_unread(facts, sum(draft.has_page for draft in listed))
     users = _Users()
     for declared, draft in zip(declarations, drafts, strict=True):
         if draft:
@@ -49,6 +53,7 @@ def _start(facts: FactSet, declared: Declared) -> Draft:
     application = declared.application
     draft = Draft(application.name, application.runs_in or application.namespace, ENGINES[application.engine])
     draft.declare(declared)
+    draft.has_page = application.is_application
     draft.ways += application.ways
     draft.environments = name_environments(facts, application)
     if not declared.is_part:

@@ -1,10 +1,12 @@
-"""What pages call an application: `jellyfin` for `attic-media-jellyfin`.
+"""What pages call an application, and what else the owner may: `jellyfin` for `attic-media-jellyfin`.
+
+Pages only use a short name if it names known software. So `ballot-portal` stays whole, although `portal` is accepted
+in links and options. A template's fixed words also go if the rest is the application's namespace: `lab-quiz` in `quiz`.
 
 The names of an application's places are taken off both ends of its name. Its places are its cluster, its namespace,
 and its groups: the project, the object that generates it, and the folders above its own. The fixed words of an
 ApplicationSet's name template go too. Clusters rarely state their name, so a word that begins or ends most names
-counts as one too. The owner can always leave that word out, but pages only do so if nearly all names have it, and it
-isn't a word like `backend`.
+counts as one too.
 
 The rest has to identify the application:
 
@@ -38,11 +40,11 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.software import find_known
 from kubefolio.facts.stages import HOMES, PRODUCTION, STAGES
 from kubefolio.model.application_type import Application
+from kubefolio.model.unlisted import UnlistedSoftware
 
 _MIN_SHARING = 3
 """Fewer names that begin with one word are no convention."""
 _MOST = 0.5
-_NEARLY_ALL = 0.75
 _BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
 """Without its last word, `wiki-staging` would pass for the real wiki."""
 
@@ -59,11 +61,8 @@ def add_short_names(
     published = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
     from_git = [each for each in published if each.gitops or each.declared]
     full_names = {each.name for each in from_git or published}
-    # A word that begins or ends most names may be the cluster's, so links can leave it out. But it may also be a
-    # team's or a tier's, so pages keep it unless nearly all names have it.
-    likely_words = _find_cluster_words(full_names, _MOST)
-    sure_words = set(filterfalse(is_component, _find_cluster_words(full_names, _NEARLY_ALL)))
-    candidates = {each: _list_candidates(each, likely_words) for each in published if each.name not in renamed}
+    cluster_words = _find_cluster_words(full_names)
+    candidates = {each: _list_candidates(each, cluster_words) for each in published if each.name not in renamed}
     for application in every:
         if application.name in stems and application.name not in renamed and not application.is_hidden:
             candidates.setdefault(application, set()).add(stems[application.name])
@@ -73,12 +72,25 @@ def add_short_names(
         if not names:
             yield application
             continue
-        sure_names = names if sure_words == likely_words else _list_candidates(application, sure_words)
-        fit_for_pages = {*sure_names, stems.get(application.name)}
         unique = [name for name in names if name not in ambiguous]
         shortest = next(iter(unique), "")
-        shown = next((name for name in unique if name in fit_for_pages), "")
+        shown = next((name for name in unique if _stands_alone(name, application, stems)), "")
         yield replace(application, shortened=shown, abbreviations=names, shortest=shortest)
+
+
+def is_whole_stem(stem: str, application: Application) -> bool:
+    """Return whether what a template is given names a product: known software, or what has a namespace of that name."""
+    return stem == application.namespace or find_known(stem) is not None
+
+
+def _stands_alone(name: str, application: Application, stems: Mapping[str, str]) -> bool:
+    """Return whether a short name says what an application is, as `jellyfin` and `loki-stack` do."""
+    if find_known(name) or (name == stems.get(application.name) and is_whole_stem(name, application)):
+        return True
+    runs = application.software
+    if runs is None or isinstance(runs, UnlistedSoftware):  # it may be named after an image like `ballot/portal`
+        return False
+    return name.startswith(f"{runs.id}-")
 
 
 def _find_ambiguous_names(published: Iterable[Application], candidates: Mapping[Application, set[str]]) -> set[str]:
@@ -131,12 +143,12 @@ def shorten_recorded(name: str, present: Sequence[Application]) -> str:
     return name
 
 
-def _find_cluster_words(names: Collection[str], share: float) -> set[str]:
-    """Return the runs of words that begin or end more than a share of the names."""
+def _find_cluster_words(names: Collection[str]) -> set[str]:
+    """Return the runs of words that begin or end most names."""
     counts = Counter[str]()
     for name in names:
         counts.update({end for end, _ in _list_cuts(name)})
-    return {end for end, count in counts.items() if count >= _MIN_SHARING and count > share * len(names)}
+    return {end for end, count in counts.items() if count >= _MIN_SHARING and count > _MOST * len(names)}
 
 
 def _list_cuts(name: str) -> Iterator[tuple[str, str]]:

@@ -18,7 +18,7 @@ from kubefolio.facts.reference import ApplicationId, Audience
 from kubefolio.facts.rendered import OBJECT_FIELDS, Rendered
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Tracked
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, index_units, list_units
 from kubefolio.model.declared import group_by_cluster, list_comparable
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.reference.runners import Runner, list_runners
@@ -55,13 +55,13 @@ def identify_application(application: Application) -> ApplicationId:
 
 def index_listed(facts: FactSet) -> dict[ApplicationId, Application]:
     """Return the applications that aren't hidden. Recorded rows may have a name from before the owner changed it."""
-    known = attempt(lambda: applications(facts))
+    units = attempt(lambda: index_units(facts))
     old_names: dict[str, str] = {correction.name: correction.application[1] for correction in facts.corrections}
     current = {}
     renamed = {}
-    for application in () if isinstance(known, Missing) else known:
+    for unit, application in () if isinstance(units, Missing) else units.items():
         if not application.is_hidden:
-            namespace, name, *rest = identify_application(application)
+            namespace, name, *rest = identify_application(unit)
             current[namespace, name, *rest] = application
             renamed[namespace, old_names.get(name, name), *rest] = application
     return renamed | current
@@ -134,7 +134,7 @@ class Scope:
 
 def list_scopes(facts: FactSet) -> list[Scope]:
     """Return the cluster that was read; without one, each cluster that Git deploys to."""
-    found = attempt(lambda: applications(facts))
+    found = attempt(lambda: list_units(facts))  # a row of a hidden folder mustn't be recorded as another's
     known = () if isinstance(found, Missing) else found
     located = locate(facts)
     if not has_only_git(facts):

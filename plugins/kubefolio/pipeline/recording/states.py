@@ -111,7 +111,7 @@ def _list_applications(world: World, last: State | None) -> Values | None:
         return None
     earlier = last.applications if last and last.applications else {}
     states: Values = {}
-    for application, suffix in list_copies(world.applications):
+    for application, suffix in list_copies(world.application_pages):
         name = f"{application.name}{suffix}"
         would_recover = str(earlier.get(name)).startswith(("Degraded", "Unknown"))
         health = "Unknown" if would_recover and may_have_dead_end(application) else application.health
@@ -124,7 +124,10 @@ def _list_regrouped(world: World) -> Values | None:
         return None
     corrections = {correction.name or correction.application[1]: correction for correction in world.facts.corrections}
     pairs: Values = {}
-    for application in world.applications:
+    for application in world.application_pages:
+        for unit in application.joined:
+            if unit.has_page and unit.name != application.name:
+                pairs[f"{application.name} ({unit.name})"] = "found"
         correction = corrections.get(application.name)
         renamed = correction.application[1] if correction else ""
         for name in application.former_names:

@@ -9,7 +9,7 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
 from kubefolio.facts.image import parse_image
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_units
 from kubefolio.pipeline.callbacks import Fault, Warn, ignore
 from kubefolio.pipeline.stated.name_filter import NO_NAMES, NameFilter
 from kubefolio.pipeline.stated.stated_names import StatedNames, has_real_names
@@ -29,7 +29,7 @@ def state_applications(
     if stated == StatedApplications():
         return replace(facts, splits=None, corrections=()) if facts.splits or facts.corrections else facts
     bare = replace(facts, splits=stated.splits, corrections=())
-    known = attempt(lambda: applications(bare))
+    known = attempt(lambda: list_units(bare))
     if isinstance(known, Missing):
         return replace(facts, splits=stated.splits)
     aliased = [correction for correction in facts.corrections if ALIAS.search(repr(correction))]

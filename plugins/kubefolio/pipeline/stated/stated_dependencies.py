@@ -9,7 +9,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.dependencies import Edge, StatedDependencies
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.applications import Application, applications
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.pipeline.callbacks import Fault, Warn
 from kubefolio.pipeline.stated.name_filter import NO_NAMES, NameFilter
@@ -37,7 +37,7 @@ def state_dependencies(
     bare = replace(facts, stated_edges=()) if facts.stated_edges else facts
     if not (stated.add or stated.remove):
         return bare
-    known = attempt(lambda: applications(bare))
+    known = attempt(lambda: list_with_apart(bare))
     if isinstance(known, Missing):
         return facts
     is_complete = has_real_names(facts) and not may_be_old

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.fleet import Fleet
-from kubefolio.model.applications import Application
+from kubefolio.model.applications import Application, index_units
 from kubefolio.privacy.applications.spellings import list_former_aliases
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, Places, application_pages, namesake_page
 from kubefolio.rendering.pages.base import World
@@ -26,6 +26,7 @@ def list_moved_pages(clusters: Fleet, places: Places) -> dict[str, list[str]]:
 def _list_moved(facts: FactSet) -> dict[str, set[str]]:
     world = World(facts)
     pages = world.application_pages
+    units = {unit: listed for unit, listed in index_units(facts).items() if listed in pages} if pages else {}
     moved = defaultdict[str, set[str]](set)
     for name, successors in world.successors.items():
         (address,) = application_pages((replace(successors[0], name=name),)).values()
@@ -44,6 +45,8 @@ def _list_moved(facts: FactSet) -> dict[str, set[str]]:
     for application in pages:  # in 1.1.0, copies from different sources had one such address
         if any(other is not application and other.key == application.key for other in world.by_name[application.name]):
             moved[namesake_page(application.key)].add(pages[application])
+    for unit, address in application_pages(tuple(units)).items():  # before some of them joined an application
+        moved[address].add(pages[units[unit]])
     if aliases := list_former_aliases(facts):
         for address, page in _list_under_aliases(pages, aliases):
             moved[address].add(page)

@@ -33,7 +33,9 @@ def name_target(world: World, target: Target) -> str:
     """Return a name. One that several applications have follows its namespace, or is followed by its clusters."""
     namesakes = world.by_name[target.name] if isinstance(target, Application) else ()
     is_ambiguous = any(other.namespace != target.namespace for other in namesakes)
-    name = f"{target.namespace}/{target.short_name}" if is_ambiguous and target.namespace else target.short_name
+    name = target.plain_name if isinstance(target, Application) else target.short_name
+    if is_ambiguous and target.namespace:
+        name = f"{target.namespace}/{name}"
     has_copies = sum(other.namespace == target.namespace for other in namesakes) > 1
     clusters = target.environments if has_copies and isinstance(target, Application) else ()
     return f"{name} ({', '.join(clusters)})" if clusters else name

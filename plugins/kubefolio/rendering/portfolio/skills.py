@@ -105,7 +105,7 @@ def _find_technology(world: World, name: str, page: str) -> Evidence:
     wanted = _normalise(name)
     if wanted == "kubernetes":
         return Evidence(name, ", ".join(version.git_version for version in seen(world.facts.version)))
-    if wanted == "helm" and (count := sum(bool(application.charts) for application in world.application_pages)):
+    if wanted == "helm" and (count := sum(bool(application.charts) for application in world.conditions)):
         return Evidence(name, trn("{count} application", "{count} applications", count))
     versions = {plain(part.name): part.version for part in world.stack}
     for application, address in world.application_pages.items():

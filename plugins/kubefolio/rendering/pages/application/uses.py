@@ -86,7 +86,7 @@ def _explain(edge: Dependency) -> str:
 
 
 def _describe_start(world: World, application: Application, page: str) -> Markup:
-    awaited = [other for other in index_awaited(world.facts)[application] if other not in world.hidden]
+    awaited = [other for other in index_awaited(world.facts)[application] if not other.is_hidden]
     if awaited:
         return sentence("Starts after {names}.", names=link_some(world, awaited, page, MAX_AWAITED))
     return Markup()

@@ -9,7 +9,7 @@ from itertools import islice
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr_known
+from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.model.applications import Application
@@ -144,7 +144,7 @@ def _build_page(world: World, application: Application, address: str) -> Page:
     view = ApplicationView(
         name=application.short_name,
         product=application.product,
-        what=describe(application.software),
+        what=_describe_purpose(application),
         team=_link_team(world, application.team, address),
         condition=condition,
         as_of=world.applications_checked_at,
@@ -179,6 +179,12 @@ def _build_page(world: World, application: Application, address: str) -> Page:
     if world.site.is_private:
         keywords += tuple(dict.fromkeys(detail.value.replace(",", "") for detail in view.parts))
     return Page(address, "application/page.md.j2", application.short_name, description, view, NEEDS, keywords=keywords)
+
+
+def _describe_purpose(application: Application) -> str:
+    if application.runs_nothing:
+        return tr("It has no workloads, so it isn't counted as an application")
+    return describe(application.software)
 
 
 def _list_parts(world: World, application: Application) -> Iterator[Detail]:

@@ -10,6 +10,7 @@ import io
 import re
 
 from kubefolio.core.language import tr
+from kubefolio.facts.base import need
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS
 from kubefolio.rendering.pages.applications.record import Record, find_record
@@ -23,7 +24,7 @@ _FORMULA = re.compile(r'(^|[;,])(?=[ "]*[-=+@\uff0d\uff1d\uff0b\uff20])')
 
 def list_files(world: World) -> list[str]:
     """Return the path of the CSV file, if the site lists any application."""
-    return [_PATH] if world.site.places.has(APPLICATIONS) and world.application_pages else []
+    return [_PATH] if world.site.places.has(APPLICATIONS) and world.conditions else []
 
 
 def build_files(world: World) -> tuple[File, ...]:
@@ -33,7 +34,7 @@ def build_files(world: World) -> tuple[File, ...]:
 
 def _write_table(world: World) -> str:
     records = []
-    for application in world.application_pages:
+    for application in need(world.applications):
         row = build_row(world, application, APPLICATIONS, draws=False)
         records.append(_describe(world, row, find_record(world, application)))
     table = io.StringIO()

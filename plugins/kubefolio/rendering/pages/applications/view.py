@@ -12,17 +12,19 @@ from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
-from kubefolio.model.applications import Application, is_switched_off
+from kubefolio.model.applications import Application, is_switched_off, list_exposed_apart
 from kubefolio.model.guesses import count_guesses
 from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.model.verdict import NotKnown
 from kubefolio.rendering.components.condition import count_by_health
 from kubefolio.rendering.components.links import APPLICATIONS, relative, team_page
+from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.applications.download import list_files
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, list_filters
 from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.exposure import name_zone
 from kubefolio.rendering.pages.lists.view import list_tabs
 from kubefolio.rendering.pages.parts import Link
 
@@ -45,6 +47,19 @@ class Team(NamedTuple):
     name: str
     link: str
     applications: int
+
+
+class ApartRow(NamedTuple):
+    """A unit that runs nothing."""
+
+    name: str
+    link: str
+    """Empty if it has no page."""
+    namespace: str
+    state: State | None
+    """Only set if it isn't healthy."""
+    remarks: Sequence[str]
+    """Why it fails, whether it differs from Git, and who can reach it."""
 
 
 @frozen
@@ -82,6 +97,7 @@ class ListView:
     left_out: Sequence[Grounds] = ()
     """The columns that would say "Not known" for nearly all, and how to fill them."""
     tabs: Sequence[Link] = ()
+    apart: Sequence[ApartRow] = ()
 
 
 def list_addresses(world: World) -> list[str]:
@@ -93,10 +109,10 @@ def list_addresses(world: World) -> list[str]:
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return the whole list, and that of each team."""
     applications = list(world.conditions)
-    by_team = defaultdict(list)
-    for application in sorted(applications, key=lambda application: application.team.lower()):
-        if application.team:
-            by_team[application.team].append(application)
+    by_team = defaultdict[str, list[Application]](list)
+    for application in sorted(world.with_apart, key=lambda application: application.team.lower()):
+        if application.team:  # a team that only has settings keeps its page
+            by_team[application.team] += [] if application.runs_nothing else [application]
     teams = [Team(team, relative(APPLICATIONS, team_page(team)), len(owned)) for team, owned in by_team.items()]
     whole = _build_page(world, applications, APPLICATIONS, tr("Applications"), teams)
     of_teams = [_build_page(world, owned, team_page(team), team) for team, owned in by_team.items()]
@@ -137,9 +153,24 @@ def _build_page(
         healthy_with_attention=sum(record.is_healthy and record.needs_attention for record in records),
         left_out=tuple(left_out.values()) if world.site.is_private else (),
         tabs=list_tabs(world, address) if is_whole else (),
+        apart=[_describe_apart(world, unit, address) for unit in world.apart if is_whole or unit.team == title],
     )
     description = tr("What runs, whether it's healthy, which version, and who can reach it.")
     return Page(address, "applications/page.md.j2", title, description, view, NEEDS)
+
+
+def _describe_apart(world: World, unit: Application, address: str) -> ApartRow:
+    condition = world.conditions[unit]
+    remarks = [condition.why]
+    if unit in list_exposed_apart(world.facts):
+        remarks.append(tr("Reachable from: {zone}", zone=name_zone(world.site, unit.zone)))
+    return ApartRow(
+        name=unit.short_name,
+        link=relative(address, world.application_pages[unit]) if unit.has_page else "",
+        namespace=world.site.labels.of_namespace(unit.namespace),
+        state=condition.state if condition.state.is_trouble else None,
+        remarks=list(filter(None, remarks)),
+    )
 
 
 def _needs_attention(row: Row) -> bool:

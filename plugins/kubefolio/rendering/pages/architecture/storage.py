@@ -171,7 +171,7 @@ def _list_unprotected(world: World, claims: Sequence[VolumeClaim]) -> Iterator[U
     for application in world.application_pages:
         for claim in application.claims:
             owners[claim.namespace, claim.name] = application.short_name
-    hidden = {claim for application in world.hidden for claim in application.claims}
+    hidden = {claim for application in world.all_with_apart if application.is_hidden for claim in application.claims}
     unprotected = [claim for claim in claims if claim.holds_own_data and world.storage.of(claim).stays_in_cluster]
     if unnamed := hidden.intersection(unprotected):
         count = trn("{count} volume", "{count} volumes", len(unnamed))

@@ -84,7 +84,7 @@ def describe_latest(world: World) -> Latest:
 
 
 def _list_deployments(world: World) -> Iterator[_Event]:
-    for application in world.conditions:
+    for application in world.with_apart:
         if application.gitops and application.gitops.history:
             last = application.gitops.history[-1]
             if last.at:
@@ -95,14 +95,14 @@ def _list_deployments(world: World) -> Iterator[_Event]:
 
 
 def _list_workload_changes(world: World) -> Iterator[_Event]:
-    for application in world.conditions:
+    for application in world.with_apart:
         for workload in application.workloads:
             if workload.last_change and not workload.owner and not workload.tracking.made_by:
                 yield _Event(workload.last_change.at, workload.name, workload.last_change.manager)
 
 
 def _list_commits(world: World) -> Iterator[_Event]:
-    for application in world.conditions:
+    for application in world.with_apart:
         history = application.declared.history if application.declared else None
         if history and history.last:
             commit = history.last[0]

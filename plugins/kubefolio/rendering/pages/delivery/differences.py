@@ -75,7 +75,7 @@ class NameList:
 
 def describe_drift(world: World) -> Drift:
     """Return the applications that differ, by whether a version is known to."""
-    differing = [application for application, condition in world.conditions.items() if condition.git == "other"]
+    differing = [application for application in world.with_apart if world.conditions[application].git == "other"]
     rows = [_describe_drifted(world, application) for application in differing]
     in_version = [row for row in rows if row.version][:MAX_DIFFERENCES]
     otherwise = [row for row in rows if not row.version][:MAX_NAMES]

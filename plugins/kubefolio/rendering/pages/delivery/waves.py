@@ -98,7 +98,7 @@ def _compare_with_rebuild(world: World, declared: Mapping[Application, int]) -> 
 def _list_ordered(world: World) -> list[Application]:
     """Return the applications of the controller that has the most; there's no order across controllers."""
     by_controller = defaultdict(list)
-    for application in world.conditions:
+    for application in world.with_apart:
         if application.deployed_by == "Flux" or application in index_main_waves(world.facts):
             by_controller[application.deployed_by].append(application)
     return max(by_controller.values(), key=len, default=[])

@@ -90,7 +90,8 @@ def _build_view(world: World, applications: Sequence[ApplicationVersions], colum
     differing: dict[Progress, list[Row]] = {"waiting": [], "ahead": [], "unordered": [], "tried": [], "absent": []}
     same = []
     unnamed = []
-    withheld = {name for hidden in world.hidden for name in (hidden.name, *hidden.former_names)}.difference(links)
+    hidden = (each for each in world.all_with_apart if each.is_hidden)
+    withheld = {name for each in hidden for name in (each.name, *each.former_names)}.difference(links)
     for application in applications:
         if is_hidden(application.name) or application.name in withheld:
             continue

@@ -114,8 +114,5 @@ def _draw(column: _Column, resource: Resource, chosen: Sequence[Application]) ->
 
 
 def link_application(world: World, application: Application) -> Link:
-    """Return the link to an application, with its namespace if another one has its name."""
-    has_namesake = len(world.by_name[application.name]) > 1 and application.namespace
-    namespace = world.site.labels.of_namespace(application.namespace)
-    name = f"{application.short_name} ({namespace})" if has_namesake else application.short_name
-    return Link(name, relative(METRICS, world.application_pages[application]))
+    """Return the link to an application."""
+    return Link(application.short_name, relative(METRICS, world.application_pages[application]))

@@ -6,6 +6,7 @@ import msgspec
 
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
+from kubefolio.facts.grouping.idle import is_setting
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.links import find_links
 from kubefolio.facts.network import Route
@@ -37,6 +38,7 @@ from kubefolio.sources.gitops.describe.mentions import (
 from kubefolio.sources.gitops.describe.offers import list_offers
 from kubefolio.sources.gitops.describe.rendered import read_rendered
 from kubefolio.sources.gitops.describe.start_secrets import list_chart_secrets, list_flux_secrets
+from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import Plain, is_object
@@ -95,9 +97,16 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         details=tuple(msgspec.structs.replace(each, start_secrets=start_secrets) for each in application.details),
         mentions=(*application.mentions, *referenced, *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
+        runs_nothing=application.runs_nothing and _was_read_whole(node, delivery),
         parent=Untrusted(node.parent),
         paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),
     )
+
+
+def _was_read_whole(node: Node, delivery: Delivery) -> bool:
+    """Return whether a unit has no objects but those that were found. A plugin may print any."""
+    has_plugin = any("plugin" in source for source in sources_of(node.obj))
+    return not (has_plugin or has_unread_files(delivery.repo, node.build.paths))
 
 
 def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[SettingsUse]]:
@@ -145,6 +154,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
         has_guessed_version=has_unrendered_chart and any(main) and written_images.isdisjoint(main.images),
         remote_software=list_remote_software(obj.name, installed),
         has_only_jobs=is_rendered and has_only_jobs(obj.name, build.objects),
+        runs_nothing=is_rendered and not images and all(is_setting(item.group, item.kind) for item in build.objects),
         routes=tuple(dict.fromkeys(routes)),
         mentions=list_mentions(build, routes, home),
         offers=tuple(list_offers(build, home)),

@@ -194,6 +194,16 @@ def find_other_tools(repo: Repo, written: Sequence[Obj], known: Sequence[Declare
         yield from _report("unrendered", filter(is_wanted, _list_broken_workloads(repo)))
 
 
+def has_unread_files(repo: Repo, paths: set[str]) -> bool:
+    """Return whether these files and folders have a file that couldn't be read, or that another tool renders."""
+    for problem in repo.problems:
+        is_gap = problem.kind_of_problem != "encrypted"  # only values are
+        if is_gap and not paths.isdisjoint((problem.file, *list_parents(problem.file))):
+            return True
+    files = [file for path in paths for file in repo.tree.under(path)]
+    return any(re.search(tool.path, file) for tool in _TOOLS for file in files)
+
+
 def _count_other_releases(repo: Repo, file: str, tool: _Tool, known: set[str]) -> int:
     """Return how many unknown releases a tool's file deploys; 1 if their names can't be told."""
     content = decode(repo.tree.read(file))
