@@ -29,6 +29,7 @@ from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.publish.committed_history import copy_committed_history
+from kubefolio.pipeline.publish.disk import prepare_for_disk
 from kubefolio.pipeline.publish.folders import add_generation, replace_site
 from kubefolio.pipeline.publish.leftover import describe_private_leftover
 from kubefolio.pipeline.publish.record import BuildRecord, read_record, write_record
@@ -209,6 +210,8 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
     with _saying_that_it_stopped(content), new_site as site:
         with working("Building the site"):
             warnings = load_engine(settings.engine).build_site(CONFIG, site, content)
+        if content.site.is_private:
+            prepare_for_disk(site, content.portfolio.site_url, has_folder_urls=not content.places.index)
         if into:
             from kubefolio.pipeline.publish.files import finish_site  # noqa: PLC0415  # for nginx only
 

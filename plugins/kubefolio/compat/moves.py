@@ -682,6 +682,9 @@ MOVED_NAMES = {
         "integrations.cloudnative_pg": "CNPG",
         "compat.constants": "KINDS",
     },
+    "engines.mkdocs.assistants": {
+        "compat.copies": "add_markdown",
+    },
     "engines.mkdocs.generated": {
         "compat.notes": "take_notes",
     },

@@ -12,8 +12,11 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 from threading import Thread
+from urllib.parse import quote
 
+from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.core.errors import KubefolioError, PublishError
+from kubefolio.engines.copies import BuiltPage, name_encrypting, wants_copies, write_copies
 from kubefolio.engines.enter_key import EnterKey
 from kubefolio.engines.translations import link_translations
 from kubefolio.engines.zensical import command
@@ -31,6 +34,7 @@ from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.policy import STRICT, Policy
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.privacy.decoding import list_pages
 
 OnLog = Callable[[int, str], None]
 """Called with level and text of each log line."""
@@ -52,6 +56,9 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
                 language.prefix: {path: page.url for path, page in language.written.items()} for language in languages
             }
             link_translations(project / "site", languages[0].url, addresses)
+        for language in languages:
+            site_folder = project / "site" / language.prefix
+            write_copies(site_folder, _choose_copied(language, site_folder), language.content)
         content.check_site(project / "site", _list_expected(languages))
         shutil.copytree(project / "site", site, dirs_exist_ok=True)
     content.end()
@@ -138,6 +145,21 @@ def _write_all(file: Path, project: Path, content: Content) -> tuple[Language, .
             shutil.copytree(folder / "site", project / name_docs(main.config) / translation.code)
     main.write(project, is_new=True)
     return (main, *translations)
+
+
+def _choose_copied(language: Language, site: Path) -> list[BuiltPage]:
+    """Return the pages of a language that get a Markdown copy: those that Zensical has made of Markdown."""
+    hooks = map(str, language.config.get("hooks") or ())
+    if not wants_copies(language.content) or name_encrypting((*list_plugins(language.config), *hooks)):
+        return []
+    generated = {file.path.removesuffix(".md") + ".html" for file in language.content.made}
+    translations = tuple(f"{code}/" for code in language.codes[1:])
+    pages = []
+    for path in list_pages(site):
+        if not (path == "404.html" or path.startswith(translations) or (language.docs / path).exists()):
+            address = quote(re.sub(r"(?<![^/])index\.html$", "", path))
+            pages.append(BuiltPage(path, address, is_generated=path in generated))
+    return pages
 
 
 def _list_expected(languages: Sequence[Language]) -> list[str]:
