@@ -42,7 +42,7 @@ def new_site(tmp_path):
 def test_a_new_sites_runbooks_are_in_the_private_menu_and_stay_private_when_renamed(new_site):
     git(new_site.folder, "init", "add -A", "commit -m first")
     new_site.succeed("build", "--private", "-d", "private")
-    assert '<a href="runbooks/restore/">Runbooks</a>' in new_site.read("private/index.html")
+    assert '<a href="runbooks/restore/index.html">Runbooks</a>' in new_site.read("private/index.html")
     git(new_site.folder, "mv docs/runbooks docs/ops")
     assert "'/runbooks/' matches no file" in new_site.succeed("build")
     assert "marmalade" not in str(read_built(new_site))

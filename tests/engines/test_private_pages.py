@@ -124,7 +124,7 @@ def test_the_private_site_marks_private_pages(site, page):
 
 def test_the_private_menu_gets_the_pages_of_private_folders(site):
     links = list_links(site, "private", "header nav")
-    assert "shared/wiring/" in links
+    assert "shared/wiring/index.html" in links
     assert not [link for link in links if "apps/" in link or "/quill" in link]
 
 

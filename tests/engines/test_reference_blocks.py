@@ -49,7 +49,7 @@ def test_blocks_work_in_spanish_and_plain_material_with_several_clusters(engine,
     text = read_text(site, "runbook")
     assert "/data en wiki, solo lectura 192.168.7.9:/tank/pages NFS" in text
     assert "Dirección en el clúster Puertos diary.docs.svc 80/TCP" in text
-    assert 'href="../live/clusters/home/applications/wiki/"' in site.read("site/runbook/index.html")
+    assert 'href="../live/clusters/home/applications/wiki/index.html"' in site.read("site/runbook/index.html")
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -93,7 +93,7 @@ def test_the_lists_give_way_to_a_page_of_the_owner(engine, tmp_path):
     site.succeed("build", "--private")
     assert "My own hosts" in read_text(site, "applications/lists/hosts")
     assert "wiki.example.org" in read_text(site, "applications/lists-live/hosts")
-    assert 'href="lists-live/hosts/"' in html.unescape(site.read("site/applications/index.html"))
+    assert 'href="lists-live/hosts/index.html"' in html.unescape(site.read("site/applications/index.html"))
 
 
 def test_a_readme_gets_a_list_once_it_is_published(tmp_path):

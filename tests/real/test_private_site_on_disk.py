@@ -117,6 +117,16 @@ def test_the_search_of_the_engines_own_theme_works_too(tmp_path, engine, browser
         expect(page.locator("h1")).to_contain_text("Restore the photos")
 
 
+def test_a_page_can_read_the_signed_facts_byte_for_byte(tmp_path, browser):
+    site = write_site(tmp_path, "mkdocs")
+    site.write("docs/facts.signature.json", '{"key":  "é"}\n')
+    site.succeed("build", "--private")
+    with browser.page() as page:
+        page.goto((tmp_path / "site/about/index.html").as_uri())
+        for name in ("facts.json", "facts.signature.json"):
+            assert page.evaluate(f"fetch('../{name}').then(answer => answer.text())") == site.read(f"site/{name}")
+
+
 @ENGINES
 def test_the_pod_serves_it_at_the_usual_addresses(tmp_path, engine, browser, serve_site):
     site = write_site(tmp_path, engine, url="https://small.example.org/")

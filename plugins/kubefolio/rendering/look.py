@@ -74,6 +74,11 @@ def read_assets(*, look: bool) -> Iterator[tuple[str, str]]:
         yield SCRIPT, _join("js", "scroll", "material-search", *PAGE_SCRIPTS)
 
 
+def read_disk_script() -> str:
+    """Return the script that lets a private site work without a server."""
+    return _join("js", "disk")
+
+
 def list_versions(files: Iterable[File]) -> dict[str, str]:
     """Return a query for the URL of each stylesheet and script, which changes with its content.
 

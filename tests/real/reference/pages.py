@@ -33,7 +33,7 @@ def read_rows(site, name):
 
 def _application(link):
     """Return a link's text and folder, which tells namesakes apart, without the folder's hash."""
-    folder = re.sub(r"-[0-9a-f]{8}$", "", link["href"].strip("./"))
+    folder = re.sub(r"-[0-9a-f]{8}$", "", link["href"].removesuffix("/index.html").strip("./"))
     return f"{link.get_text()} at {folder}"
 
 

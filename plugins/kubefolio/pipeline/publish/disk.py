@@ -14,9 +14,9 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from kubefolio.core.files import package_path
 from kubefolio.pipeline.publish.file_links import FileLinks
 from kubefolio.privacy.decoding import list_files
+from kubefolio.rendering.look import read_disk_script
 
 _SCRIPT = "assets/kubefolio-disk.js"
 _BANNER = "kf-demo"
@@ -73,9 +73,8 @@ def _change_head(path: str, page: str) -> str:
 
 def _write_script(site: Path, scripts: dict[str, str], *, has_folder_urls: bool) -> None:
     settings = json.dumps({"scripts": scripts, "hasFolderUrls": has_folder_urls})
-    code = package_path("assets/js/disk.js").read_text("utf-8")
     (site / _SCRIPT).parent.mkdir(exist_ok=True)
-    (site / _SCRIPT).write_bytes(code.replace("SETTINGS", settings, 1).encode())
+    (site / _SCRIPT).write_bytes(read_disk_script().replace("SETTINGS", settings, 1).encode())
 
 
 def _write_data_as_scripts(site: Path, files: Collection[str], links: FileLinks) -> Iterator[tuple[str, str]]:
@@ -94,9 +93,8 @@ def _list_data(site: Path, files: Collection[str], links: FileLinks) -> Iterator
         if place := _SEARCH_INDEX.fullmatch(path):
             if index := _read_index(site / path, place["folder"], links):
                 yield path, f"var __index = {json.dumps(index)}"  # the themes of both engines look for this
-        elif posixpath.basename(path) == _SIGNATURE:
-            for signed in (path, path.replace(_SIGNATURE, "facts.json")):
-                yield signed, f"var __text = {json.dumps((site / signed).read_bytes().decode())}"
+        elif path.endswith(("facts.json", _SIGNATURE)) and path.replace("facts.json", _SIGNATURE) in files:
+            yield path, f"var __text = {json.dumps((site / path).read_bytes().decode(errors='replace'))}"
 
 
 def _read_index(file: Path, folder: str, links: FileLinks) -> object:
