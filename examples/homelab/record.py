@@ -24,7 +24,7 @@ from examples.homelab.world.metrics import write_metrics
 from examples.homelab.world.names import NOW
 from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
 from kubefolio.facts.base import Reading
-from kubefolio.facts.cluster import Namespace
+from kubefolio.facts.cluster import Namespace, ServerVersion
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import load_catalogue
 from kubefolio.pipeline.callbacks import ignore
@@ -108,7 +108,15 @@ def record_facts(stage: Stage, output: Path) -> None:
         settings = Settings(sources=sources, track_record=TrackRecordSettings(timeout_s=600.0))
         facts = collect(settings, stage.now, catalogue=load_catalogue(str(MEASURES)))
     facts = add_track_record(facts, settings, stage.now, ignore, reads_past=True)
-    write_snapshot(msgspec.structs.replace(facts, example=True, namespaces=_unnamed(facts.namespaces)), output)
+    facts = msgspec.structs.replace(
+        facts, namespaces=_unnamed(facts.namespaces), version=without_endpoint(facts.version)
+    )
+    write_snapshot(msgspec.structs.replace(facts, example=True), output)
+
+
+def without_endpoint(version: Reading[ServerVersion]) -> Reading[ServerVersion]:
+    """Return the version without the API server's URL, since each recording has another port."""
+    return Reading(tuple(ServerVersion(each.git_version, each.platform) for each in version.known), version.origin)
 
 
 def _unnamed(namespaces: Reading[Namespace]) -> Reading[Namespace]:

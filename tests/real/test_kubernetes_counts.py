@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from examples.homelab.record import Stage
+from examples.homelab.record import Stage, without_endpoint
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
@@ -158,4 +158,5 @@ def test_the_output_of_kubectl_gives_the_same_facts_as_the_server(world: World, 
     dumped = collect(Settings(sources=SourcesSettings(kubernetes=KubernetesSettings(dump=str(tmp_path)))), stage.now)
     complete = {field: reading.value for field, reading in readings(dumped) if not reading.gap()}
     assert complete.keys() >= {"version", "nodes", "pods", "deployments", "ingresses", "volume_claims"}
+    assert complete.pop("version") == without_endpoint(world.facts.version).value  # a dump doesn't name its server
     assert [field for field in complete if complete[field] != getattr(world.facts, field).value] == []
