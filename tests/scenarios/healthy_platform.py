@@ -110,7 +110,7 @@ def _longhorn() -> dict[str, Reading[Any]]:
         "longhorn_replicas": found(*replicas),
         "longhorn_nodes": found(LonghornNode(system, U("node-1"), True, True, 900 * GIB, 500 * GIB, 100 * GIB)),
         "longhorn_settings": found(LonghornSetting(U("node-down-pod-deletion-policy"))),
-        "longhorn_jobs": found(LonghornJob(system, U("nightly"), U("backup"), (U("default"),))),
+        "longhorn_jobs": found(LonghornJob(system, U("nightly"), U("backup"), (U("default"),), U("0 2 * * *"))),
         "longhorn_backup_targets": found(LonghornBackupTarget(system, U("default"), True)),
     }
 
@@ -118,7 +118,9 @@ def _longhorn() -> dict[str, Reading[Any]]:
 def _backups() -> dict[str, Reading[Any]]:
     velero, included = U("velero"), (U("web"),)
     return {
-        "backup_schedules": found(BackupSchedule(velero, U("nightly"), U("Enabled"), included, (), YESTERDAY)),
+        "backup_schedules": found(
+            BackupSchedule(velero, U("nightly"), U("Enabled"), included, (), YESTERDAY, U("@daily"))
+        ),
         "backups": found(
             Backup(
                 namespace=velero,

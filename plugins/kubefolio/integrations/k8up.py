@@ -10,8 +10,11 @@ from kubefolio.core.language import mark
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticSchedule, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
+from kubefolio.facts.values import Body, dotted, mappings, string
 from kubefolio.integrations.shared.base import Integration
+from kubefolio.integrations.shared.charts import KnownChart, Release
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment
 from kubefolio.integrations.shared.cron import Dialect, find_longest_wait
 from kubefolio.integrations.shared.decode import Text, Wire, convert
@@ -191,14 +194,29 @@ def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
 
 
 def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
-    """Yield each Schedule, and a Snapshot for each repository of a namespace whose Schedules don't name one."""
+    """Yield each Schedule, a Snapshot for each repository that no Schedule names, and the operator's own Secrets."""
     named = set()
-    for schedule in _list_backup_schedules(facts):
+    for schedule in seen(facts.k8up_schedules):
         yield Reference.to("Schedule", schedule), schedule.store
         if schedule.store and schedule.store.address:
             named.add(schedule.namespace)
     others = {each.store: each for each in seen(facts.k8up_snapshots) if each.namespace not in named}
     yield from ((Reference.to("Snapshot", snapshot), store) for store, snapshot in others.items())
+    for operator in seen(facts.deployments):
+        if operator.details and any(is_image_of(each.image, "k8up-io/k8up") for each in operator.containers):
+            uses = (use for use in operator.details.uses if (use.kind, use.purpose) == ("Secret", "variables"))
+            yield Reference.to("Deployment", operator), add_logins(Store(), (use.name for use in uses))
+
+
+def _list_chart_backend(release: Release) -> Iterator[Body]:
+    """Yield the backend in the operator's variables, as that of a Schedule without tasks."""
+    variables = {string(each.get("name")): each for each in mappings(dotted(release.values, "k8up.envVars"))}
+    settings = {name: each for name, each in variables.items() if name.startswith("BACKUP_GLOBAL")}
+    s3 = {key: dotted(settings, f"BACKUP_GLOBALS3{key.upper()}.value") for key in ("endpoint", "bucket")}
+    secrets = [{"secretRef": dotted(each, "valueFrom.secretKeyRef")} for each in settings.values()]
+    if settings:
+        spec = {"backend": {"s3": s3, "envFrom": secrets}}
+        yield {"apiVersion": "k8up.io/v1", "kind": "Schedule", "metadata": {"name": "defaults"}, "spec": spec}
 
 
 def _refer_to_schedules(facts: FactSet) -> Iterator[Reference]:
@@ -273,4 +291,5 @@ INTEGRATION = Integration(
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_traits=list_traits,
+    charts=(KnownChart(name="k8up", list_backup_stores=_list_chart_backend),),
 )

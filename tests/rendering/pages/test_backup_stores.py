@@ -19,6 +19,11 @@ PASSWORD = {"name": "attic-password", "key": "password"}
 BARMAN = {"destinationPath": "s3://attic/", "endpointURL": "https://s3.lan", "s3Credentials": {"accessKeyId": KEY}}
 PLUGIN = {"parameters": {"barmanObjectName": "main", "serverName": "attic-v2"}}
 LOCATION = {"provider": "aws", "objectStorage": {"bucket": "attic"}}
+K8UP_VARIABLES = [
+    {"name": "BACKUP_GLOBALS3ENDPOINT", "value": "https://s3.lan"},
+    {"name": "BACKUP_GLOBALS3BUCKET", "value": "barn"},
+    {"name": "BACKUP_GLOBALREPOPASSWORD", "valueFrom": {"secretKeyRef": PASSWORD}},
+]
 
 
 def repository(kind="Repository", password=PASSWORD, **backend):
@@ -147,6 +152,11 @@ def test_a_cluster_and_git_alone_name_the_same_store_and_secrets_only_in_private
         ),
         ("longhorn", {"defaultSettings": {"backupTarget": "nfs://nas:/attic"}}, "Longhorn: nfs://nas:/attic"),
         (
+            "k8up",
+            {"k8up": {"envVars": K8UP_VARIABLES}},
+            "K8up: s3:https://s3.lan/barn (Secret ops/attic-password)",
+        ),
+        (
             "cluster",
             {"cluster": {"instances": 1}, "backups": {"enabled": True, "s3": {"bucket": "attic"}}},
             "CloudNativePG: s3://attic/ (serverName cluster, Secret ops/cluster-backup-s3-creds)",
@@ -160,7 +170,10 @@ def test_the_values_of_a_chart_name_a_store(chart, values, expected, tmp_path):
 
 
 def test_a_snapshot_names_the_repository_that_k8up_has_in_its_own_settings():
-    assert read_access(read_objects([*wiki(), *volume(), *k8up("https://s3.lan")])) == ["K8up: s3:https://s3.lan/b"]
+    operator = deployment("ops/k8up", "ghcr.io/k8up-io/k8up:v2.13.0")
+    operator["spec"]["template"]["spec"]["containers"][0]["env"] = K8UP_VARIABLES
+    facts = read_objects([*wiki(), *volume(), *k8up("https://s3.lan"), operator])
+    assert read_access(facts) == ["K8up: s3:https://s3.lan/b, Secret ops/attic-password"]
 
 
 def test_only_a_private_row_has_the_access_mode():

@@ -32,7 +32,7 @@ _ZONE = re.compile(r"(?:CRON_)?TZ=(\S+)\s+")
 _RANGE = re.compile(r"(?:[*?]|(?P<first>\w{1,9})(?:-(?P<last>\w{1,9}))?)(?:/(?P<step>\d{1,9}))?", re.ASCII)
 _RELATIVE_DAY = re.compile(r"l|[0-9]{1,2}w")
 _RELATIVE_WEEKDAY = re.compile(r"([0-7]|sun|mon|tue|wed|thu|fri|sat)(#?l|#[1-5])")
-_AMOUNT = re.compile(r"(\d{1,7}(?:\.\d*)?|\.\d+)(h|ms|m|s|us|µs|ns)", re.ASCII)
+_AMOUNT = re.compile(r"(\d{1,6}(?:\.\d*)?|\.\d+)(h|ms|m|s|us|µs|ns)", re.ASCII)
 _DURATION = re.compile(f"(?:{_AMOUNT.pattern}){{1,7}}", re.ASCII)
 _UNIT_S = {"h": 3600, "m": 60, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "ns": 1e-9}
 _WEEK = 7
