@@ -99,7 +99,7 @@ def test_no_private_text_is_in_a_public_snapshot() -> None:
         assert [text for text in texts[mark] if f'"{text}"' in written] == [], mark
     _, shown = everything(skips_private=True)  # a private field takes all its parts with it
     located = encode_snapshot(locate(facts)).decode()  # ways are worked out anew
-    located = re.sub(r'"sightings":\[.*?\]', "", located)  # a track record only keeps the catalogue's software
+    located = re.sub(r'"(sightings|controllers)":\[.*?\]', "", located)  # these only keep the catalogue's software
     assert [text for text in shown["PUBLIC"] if f'"{text}"' in located and text not in written] == []
 
 

@@ -22,12 +22,22 @@ SHORT_FORM = {"kubernetes": "context", "gitops": "url", "prometheus": "url"}
 """The option that a plain string sets: `kubernetes: homelab` means `kubernetes: {context: homelab}`."""
 ONE_URL_ONLY = {
     "kubernetes": ("dump",),
-    "gitops": ("path", "ref", "environment", "environments", "token_file", "token_env", "pull_charts"),
+    "gitops": (
+        "path",
+        "applied_by_hand",
+        "ref",
+        "environment",
+        "environments",
+        "token_file",
+        "token_env",
+        "pull_charts",
+    ),
     "prometheus": ("token_file", "token_env", "username", "password_file", "password_env", "tenant"),
 }
 """Options that only apply to one URL: another repository has other folders, and no other server may get a password."""
 _SOURCE_OVERRIDES = (
     ("gitops", "pull_charts"),
+    ("gitops", "applied_by_hand"),
     ("gitops", "max_work"),
     ("kubernetes", "max_work"),
     ("kubernetes", "kubeconfig"),

@@ -40,6 +40,8 @@ class Overrides(TypedDict, total=False):
     prometheus: str
     kubeconfig: str
     pull_charts: bool | str
+    applied_by_hand: list[str]
+    """The answer that `init` hasn't saved yet. No variable sets it."""
     max_work: int | str
     """Of a dump and of a repository."""
     edition: str
@@ -83,4 +85,5 @@ def _spell_variables(options: Overrides) -> dict[str, str]:
     return {
         _VARIABLES[name]: shlex.join(value) if isinstance(value, list) else str(value)
         for name, value in options.items()
+        if name in _VARIABLES
     }

@@ -1,5 +1,6 @@
 """What a GitOps repository declares: applications, ApplicationSets, problems and history."""
 
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Literal
 
@@ -24,6 +25,8 @@ UNKNOWN_CLASS = Untrusted("?")
 """Of a claim or an Ingress that Git doesn't show in full. Without a class, it would get the default one."""
 
 Engine = Literal["argocd", "flux", "none"]
+_CONTROLLERS = {"argocd": "argo-cd", "flux": "flux"}
+"""The engine of a declared application → the software that applies it."""
 
 Role = Literal["app", "app-of-apps", "kustomization", "manifests"]
 """app: deploys workloads; app-of-apps: its content declares further Applications or ApplicationSets;
@@ -64,6 +67,17 @@ class Unread(msgspec.Struct, frozen=True):
     """How many releases only that tool's files name. It rises when an application moves there."""
 
 
+class UndeployedFolder(msgspec.Struct, frozen=True):
+    """A folder with a chart, a workload or a way in, for which nothing was found that deploys it."""
+
+    path: Name[Untrusted]
+    """A file, if the rest of its folder is deployed."""
+    contents: Name[tuple[Untrusted, ...]] = ()
+    """The applications' folders that it has or includes, if they're called differently."""
+    is_set_aside: Public[bool] = False
+    """Whether it's named like an archive, an example or a test, or is a file that a deployed kustomization skips."""
+
+
 class Readme(msgspec.Struct, frozen=True):
     """The Markdown file beside an application's manifests."""
 
@@ -95,6 +109,9 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     """None unless the site shows it."""
     pulls_charts: Public[bool] = False
     """Whether it was read with the `pull_charts` option."""
+    controllers: Public[tuple[str, ...]] = ()
+    """The IDs of the software that deploys it, such as `argo-cd`. Public facts lack those that the owner hides."""
+    undeployed: Private[tuple[UndeployedFolder, ...]] = ()
 
 
 class Chart(msgspec.Struct, frozen=True, order=True):
@@ -211,6 +228,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     links: Private[Links] = ()
     details: Private[tuple[Rendered, ...]] = ()
     """One for each of `environments`; none in older snapshots and in the public edition."""
+    is_applied_by_hand: Public[bool] = False
+    """True if the owner says so, with the `applied_by_hand` option."""
 
     @property
     def cluster(self) -> object:
@@ -230,6 +249,12 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     def may_serve(self, route: Route, namespace: str) -> bool:
         """Return whether a Service that its route names, and that Git lacks, may be its own."""
         return self.is_rendered is not True or namespace in ("", route.namespace, self.namespace, self.runs_in)
+
+
+def list_controllers(applications: Iterable[DeclaredApplication]) -> tuple[str, ...]:
+    """Return the IDs of the software that deploys these applications. It runs, even if Git doesn't install it."""
+    engines = {application.engine for application in applications}
+    return tuple(software for engine, software in _CONTROLLERS.items() if engine in engines)
 
 
 class EnvironmentVersion(msgspec.Struct, frozen=True, order=True):

@@ -13,7 +13,7 @@ from kubefolio.facts.base import NOT_RECORDED, Missing, NotReadError, Partial, U
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import APPLICATION_FIELDS, seen
-from kubefolio.facts.repository import ApplicationHistory, DeclaredApplication, Unread
+from kubefolio.facts.repository import ApplicationHistory, DeclaredApplication, UndeployedFolder, Unread
 
 PARTLY_READ = Missing(mark("a part of the repository wasn't read"), "undecidable")
 
@@ -142,6 +142,11 @@ def list_unread(facts: FactSet) -> tuple[Unread, ...]:
     """Return the parts of the repository that couldn't be read, and may deploy more applications."""
     repositories = facts.repository.value
     return () if isinstance(repositories, Missing) or not repositories else repositories[0].unread
+
+
+def list_undeployed(facts: FactSet) -> tuple[UndeployedFolder, ...]:
+    """Return the folders of the repository that nothing deploys; none in public facts."""
+    return next((repository.undeployed for repository in seen(facts.repository)), ())
 
 
 def list_broken_files(facts: FactSet) -> tuple[str, ...]:

@@ -16,7 +16,7 @@ from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.repository import FLUX_ITSELF
+from kubefolio.facts.repository import FLUX_ITSELF, list_controllers
 from kubefolio.facts.software import Software
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.applications import Application, list_units
@@ -26,8 +26,6 @@ from kubefolio.model.software import our_software
 from kubefolio.model.unlisted import find_publisher
 from kubefolio.model.version import EXACT
 
-_CONTROLLERS = {"argocd": "argo-cd", "flux": "flux"}
-"""The engine of a declared application → the software that applies it."""
 _UNREAD_FILES = ("broken", "limit")
 _OF_AN_OPERATOR = "-instance"
 """The end of a chart like `flux-instance`, which has the version of the software's operator."""
@@ -41,9 +39,8 @@ def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bo
     declared = attempt(lambda: list_units(facts))
     if isinstance(declared, Missing) or not declared:
         return Sample(day)
-    engines = {application.engine for application in seen(facts.declared_applications)}
     installers = defaultdict[str, list[Application]](list)
-    installers.update({software: [] for engine, software in _CONTROLLERS.items() if engine in engines})
+    installers.update({software: [] for software in list_controllers(seen(facts.declared_applications))})
     is_in_doubt = any(problem.kind_of_problem in _UNREAD_FILES for problem in seen(facts.document_problems))
     for application in declared:
         software = application.software

@@ -102,7 +102,7 @@ def _render(region: Region, content: Content, place: str) -> str:
         table = attempt(lambda: render_table(world, request))
     if isinstance(table, Missing):
         lines = [f"{place}: {region.request.table}: {table.missing}"]
-        if world.unread_notice:  # it names no private file, since the log of CI may be public
+        if world.is_partly_read:  # it names no private file, since the log of CI may be public
             lines += describe_unread(world.facts)
             lines.append("To see the files: kubefolio doctor (without a site, add --from .)")
         raise SourceError("\n".join(lines), table.missing)

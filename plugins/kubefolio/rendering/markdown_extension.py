@@ -42,7 +42,7 @@ from kubefolio.rendering.mentions import Mention, replace_mentions
 from kubefolio.rendering.own_words import render_private_mark
 from kubefolio.rendering.prompts import remove_prompts
 from kubefolio.rendering.published_todos import find_published_todos
-from kubefolio.rendering.repeated_dates import drop_repeated_dates
+from kubefolio.rendering.repeated_dates import drop_repeated_dates, drop_repeated_source
 from kubefolio.rendering.results import Results
 from kubefolio.rendering.typed_blocks import TypedBlocks
 
@@ -168,9 +168,9 @@ class Prose:
                     html = f"{above}{self.labels.in_html(self.lay_out(path, html, page))}"
                 except PageError as error:
                     self.errors.append(str(error))
-                html = drop_repeated_dates(html)
+                html = drop_repeated_source(drop_repeated_dates(html))
                 return f'<div lang="{code}">{html}</div>' if code else html
-        head, heading, rest = html.partition("</h1>")
+        head, heading, rest = drop_repeated_source(html).partition("</h1>")
         if code and heading:
             head = head.replace("<h1", f'<h1 lang="{code}"', 1)
             rest = f'<div lang="{code}">{rest}</div>'

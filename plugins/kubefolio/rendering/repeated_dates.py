@@ -1,9 +1,10 @@
-"""Give the date of the data once on a page with several blocks. A block can't know which others its page has."""
+"""Give the data's date and source once on a page with several blocks, which know nothing of each other."""
 
 import re
 
 _OF_CHECKS = re.compile(r' data-checked-on="(\d+)">')
 _OF_DIAGRAM = re.compile(r' ?<span data-read-on="(\d+)">.*?</span>')
+_FROM_GIT = re.compile(r' ?<span data-from-git="(diagram|map)">.*?</span>')
 
 
 def drop_repeated_dates(html: str) -> str:
@@ -16,3 +17,12 @@ def drop_repeated_dates(html: str) -> str:
         return "" if is_repeated else sentence[0]
 
     return _OF_DIAGRAM.sub(keep_first, html)
+
+
+def drop_repeated_source(html: str) -> str:
+    """Return a page that only says once that it's from Git. A diagram is preferred, since phones may hide the map."""
+    sentences = list(_FROM_GIT.finditer(html))
+    if not sentences[1:]:
+        return html
+    kept = min(sentences, key=lambda sentence: sentence[1] == "map")
+    return _FROM_GIT.sub(lambda sentence: sentence[0] if sentence.start() == kept.start() else "", html)

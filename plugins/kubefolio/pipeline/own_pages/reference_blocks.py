@@ -187,7 +187,7 @@ def _render_list(
     rows = [row for row in rows if not namespaces or row.namespace in namespaces]
     table = HtmlTable(lists, key, rows, page, columns=columns, names_application=not only).render()
     sentences = [*unknown, *lists.describe_gaps([key], only)]
-    if world.unread_notice and not only:
+    if world.is_partly_read and not only:
         sentences.append(tr("This may be incomplete: a part of the repository wasn't read."))
     if not (table or unknown):
         sentences.insert(0, tr("There's nothing to list here."))

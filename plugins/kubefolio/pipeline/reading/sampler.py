@@ -65,7 +65,8 @@ class Sampler:
         self._source = source
         self._timeline = timeline
         self._warn = warn
-        self._options = _sum((source.path, source.environment, settings.decisions.names.hide))
+        by_hand = source.applied_by_hand or ()
+        self._options = _sum((source.path, source.environment, settings.decisions.names.hide, *by_hand))
         self._recorded = {day: sample for day, sample in recorded.items() if sample.options == self._options}
         self._file = cache_folder() / "gitops" / f"{cache_name(source.url)}-{self._options}.samples"
         self._cached = msgspec.msgpack.decode(read_cached(self._file) or b"\x80", type=dict[str, Sample])

@@ -9,7 +9,7 @@ from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import need
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
-from kubefolio.facts.software import Software
+from kubefolio.facts.software import Software, find_known
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.layers import GATEWAY, PLATFORM_LAYERS, TUNNEL
@@ -75,6 +75,8 @@ def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None
         is_bundle = application.workloads and application.software and application.software.id.endswith("stack")
         if runs and application.software and not is_bundle:  # a bundle's images say what it's made of
             yield application.software, application, application.version
+    if not world.has_cluster:  # else its workloads show it
+        yield from ((controller, None, "") for controller in _list_controllers(world))
     for workload in seen(*(getattr(world.facts, field) for field in WORKLOAD_FIELDS)):
         owner = owners.get(id(workload))
         if owner in world.hidden or is_hidden(workload.name, workload.namespace) or not _is_running(workload):
@@ -84,6 +86,13 @@ def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None
             software = software and reword(software, world.facts)
             if software and not _is_main(software, owner):
                 yield software, owner, parse_image(container.image).tag
+
+
+def _list_controllers(world: World) -> Iterator[Software]:
+    """Yield Argo CD or Flux if it deploys the repository, since it's often installed by hand."""
+    for repository in seen(world.facts.repository):
+        for controller in filter(None, map(find_known, repository.controllers)):
+            yield reword(controller, world.facts)
 
 
 def _is_main(software: Software, application: Application | None) -> bool:

@@ -60,7 +60,7 @@ def render_table(world: World, request: Request) -> str:
         **dict.fromkeys(LISTINGS, _reference_list),
     }
     table = renderers[request.table](world, request)
-    if request.table in ("nodes", "hardware") or not world.unread_notice:
+    if request.table in ("nodes", "hardware") or not world.is_partly_read:
         return table
     note = tr("This may be incomplete: a part of the repository wasn't read.")
     return f"{table}\n\n{note}"

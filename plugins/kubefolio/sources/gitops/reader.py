@@ -25,15 +25,18 @@ from kubefolio.facts.repository import (
     Repository,
     Unread,
     WaveStep,
+    list_controllers,
 )
 from kubefolio.facts.stages import PRODUCTION, production, promotion, stage
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import text
+from kubefolio.sources.gitops.describe.by_hand import assign_environments, list_applied_paths
 from kubefolio.sources.gitops.describe.connections import connect_applications, forget_mentions
 from kubefolio.sources.gitops.describe.declaration import application_set, declared
 from kubefolio.sources.gitops.describe.inventory import list_applications
 from kubefolio.sources.gitops.describe.readmes import add_readmes
-from kubefolio.sources.gitops.describe.standalone import read_standalone
+from kubefolio.sources.gitops.describe.standalone import read_applied_by_hand, read_standalone
+from kubefolio.sources.gitops.describe.undeployed import find_undeployed, list_read_paths
 from kubefolio.sources.gitops.describe.unread import (
     GITOPS_SETS,
     find_dead_ends,
@@ -113,6 +116,9 @@ def read(
             facts = _read_deployed(repo, files, opened)
             if not (charts and charts.render_missing(repo.helm_requests)):
                 break
+        for path in settings.applied_by_hand or ():
+            if not _find_paths(repo, [path]):
+                warn(f"gitops: the repository has no folder {path}. Correct sources.gitops.applied_by_hand")
         if repo.work.has_run_out:
             problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
             warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work (for try: --max-work)"))
@@ -199,17 +205,27 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     starts = roots.entry(settings.path) if settings.path is not None else roots.find()
     if starts is None:
         raise SourceError(f"gitops: the repository has no folder {settings.path}. Correct 'path'", NOT_THERE)
-    walks = follow_environments(delivery, environments.labelled(starts))
-    walks = walks or {"": follow(delivery, [start.obj for start in starts])}
-    nodes = list(chain.from_iterable(walk.nodes for walk in walks.values()))
+    walks, nodes = _follow_roots(delivery, starts)
+    by_hand = _find_paths(repo, settings.applied_by_hand or ())
+    if further := by_hand and roots.find_applied(by_hand, nodes):
+        walks, nodes = _follow_roots(delivery, [*starts, *further])
     for node in nodes:
         repo.helm_requests.update(node.build.helm_requests)
+    applied: set[str] = set()
+    lacks_roots = _may_be_applied_by_hand(repo, nodes)
+    if lacks_roots:
+        standalone = read_standalone(delivery, written, checkout.join("", settings.path or "") or "")
+        walks = _add_standalone(walks, standalone)
+        applied = list_applied_paths(standalone)
+    for path in by_hand:
+        known = {name: walk.applications for name, walk in walks.items()}
+        stated = read_applied_by_hand(delivery, written, path, applied | list_read_paths(nodes))
+        for name, added in assign_environments(stated, path, known):
+            walks[name] = walks[name]._replace(applications=(*known[name], *added))
+        applied |= list_applied_paths(stated)
     unreached: list[Unread] = []
-    if _may_be_applied_by_hand(repo, nodes):
-        top_folder = checkout.join("", settings.path or "") or ""
-        walks = _add_standalone(walks, read_standalone(delivery, written, top_folder))
-    elif settings.path is None:  # with `path`, the other folders are left out on purpose
-        unreached += find_unreached(repo, written, nodes)
+    if not lacks_roots and settings.path is None:  # with `path`, the other folders are left out on purpose
+        unreached += find_unreached(repo, written, nodes, applied)
 
     choice = _choose_environment(walks, settings)
     applications = add_readmes(_connect(choice), repo.tree)
@@ -235,6 +251,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             remote=strip_credentials(own.url),
             unread=(*unreached, *not_shown, *dead_ends),
             pulls_charts=settings.pull_charts,
+            controllers=list_controllers(applications),
+            undeployed=find_undeployed(roots, written, nodes, applied),
         ),
         declared=applications,
         order=_list_steps(applications, choice.walks),
@@ -243,6 +261,21 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
         ),
         sets=deployed_sets + sets(retired, deployed=False),
         versions=environments.choose(choice.versions, choice.compared),
+    )
+
+
+def _follow_roots(delivery: Delivery, starts: list[Start]) -> tuple[dict[str, Walk], list[Node]]:
+    """Return what each environment deploys, and the rendered Argo CD and Flux objects of all of them."""
+    walks = follow_environments(delivery, environments.labelled(starts))
+    walks = walks or {"": follow(delivery, [start.obj for start in starts])}
+    return walks, list(chain.from_iterable(walk.nodes for walk in walks.values()))
+
+
+def _find_paths(repo: Repo, paths: Iterable[str]) -> list[str]:
+    """Return those of the owner's paths that exist, each once, without `./` or a slash at the end."""
+    resolved = {checkout.join("", path) for path in paths}
+    return sorted(
+        path for path in resolved if path is not None and (path in repo.tree.files or path in repo.tree.folders)
     )
 
 

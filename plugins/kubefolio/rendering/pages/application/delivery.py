@@ -156,14 +156,17 @@ def list_details(
 
 def list_deployment_details(application: Application) -> Iterator[Detail]:
     """Yield the tool that deploys an application, and its sources."""
-    yield Detail(tr("Deployed by"), application.deployed_by or tr("kubectl or another tool"))
+    declared = application.declared or application.manifests
+    is_by_hand = declared is not None and declared.application.is_applied_by_hand
+    other_tool = tr("Applied by hand") if is_by_hand else tr("kubectl or another tool")
+    yield Detail(tr("Deployed by"), application.deployed_by or other_tool)
     if application.team:
         yield Detail(tr("Team"), application.team)
     for chart in application.charts:
         yield Detail(tr("Chart"), format_chart(chart))
     if application.gitops:
         yield from _list_controller_details(application.gitops)
-    if declared := application.declared or application.manifests:
+    if declared:
         yield Detail(tr("Declared in"), declared.place)
         for unknown in declared.application.unknown:
             yield Detail(tr("Not known from Git"), unknown)

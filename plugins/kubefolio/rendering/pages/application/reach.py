@@ -10,11 +10,12 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_inferred, is_only_entrance
 from kubefolio.model.guesses import has_guessed_exposure
-from kubefolio.model.verdict import Shown, Stated
+from kubefolio.model.status.health import NO_CLUSTER
+from kubefolio.model.verdict import NotKnown, Shown, Stated
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import name_zone
+from kubefolio.rendering.pages.exposure import name_reach, name_zone
 
 
 def explain_exposure(world: World, application: Application) -> Iterator[Grounds]:
@@ -27,6 +28,10 @@ def explain_exposure(world: World, application: Application) -> Iterator[Grounds
     grounds = explain(tr("Reachable from"), verdict, partial(name_zone, world.site), note, for_owner=is_private)
     if isinstance(verdict, Stated) and is_inferred(application.ways):
         grounds = replace(grounds, note=tr("Inferred from the owner's list of what's public."))
+    elif application.zone == "unknown":
+        grounds = replace(grounds, answer=name_reach(world, application))
+    if isinstance(verdict, NotKnown) and verdict.reason == NO_CLUSTER.reason:  # the top of the page says so
+        grounds = replace(grounds, note="")
     yield grounds
     if world.site.shows_gaps:
         yield from _explain_sign_in(application)

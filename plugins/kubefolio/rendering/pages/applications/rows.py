@@ -22,7 +22,7 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.applications.record import TRAITS, find_record
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import has_route_or_address, name_zone
+from kubefolio.rendering.pages.exposure import name_reach
 from kubefolio.rendering.pages.parts import format_size, name_first, name_namespace
 from kubefolio.rendering.pages.search_terms import list_image_names
 
@@ -111,7 +111,7 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
         version=record.version,
         git=_describe_git(condition),
         chart=", ".join(record.charts),
-        zone=_describe_zone(world, application),
+        zone=name_reach(world, application),
         namespace=world.site.labels.of_namespace(name_namespace(application)),
         team=record.team,
         team_link=relative(page, team_page(record.team)) if record.team else "",
@@ -144,13 +144,6 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
 def list_known(values: tuple[str, ...] | Missing) -> tuple[str, ...]:
     """Return a list of a record; empty if it's withheld."""
     return () if isinstance(values, Missing) else values
-
-
-def _describe_zone(world: World, application: Application) -> str:
-    """Return who can reach an application. Git alone can't rule out a route, so the map's words say what was found."""
-    if not world.has_cluster and application.zone == "unknown" and not has_route_or_address(application):
-        return tr("No route found")
-    return name_zone(world.site, application.zone)
 
 
 def _describe_git(condition: Condition) -> State:

@@ -24,9 +24,10 @@ from kubefolio.rendering.pages.applications.download import list_files
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, list_filters
 from kubefolio.rendering.pages.base import Page, World
-from kubefolio.rendering.pages.exposure import name_zone
+from kubefolio.rendering.pages.exposure import name_zone, place_applications
 from kubefolio.rendering.pages.lists.view import list_tabs
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.rendering.pages.undeployed import render_undeployed
 
 MAX_DRAWN = 300
 """In longer lists, only each application's own page has its sparkline."""
@@ -98,6 +99,8 @@ class ListView:
     """The columns that would say "Not known" for nearly all, and how to fill them."""
     tabs: Sequence[Link] = ()
     apart: Sequence[ApartRow] = ()
+    is_partly_read: bool = False
+    undeployed_notice: str = ""
 
 
 def list_addresses(world: World) -> list[str]:
@@ -145,6 +148,8 @@ def _build_page(
         filters=tuple(list_filters(world.site, rows)),
         teams=teams,
         unread_notice=world.unread_notice,
+        is_partly_read=world.is_partly_read,
+        undeployed_notice=render_undeployed(world, address) if is_whole and not world.has_cluster else "",
         guesses=count_guesses(world.conditions),
         downloads=[relative(address, path) for path in list_files(world) if is_whole],
         usage=[row.usage for row in rows if row.usage],
@@ -196,8 +201,9 @@ def _group(rows: Sequence[Row], *, is_private: bool) -> Iterator[Group]:
 def _list_unknown_columns(world: World, applications: Sequence[Application]) -> Iterator[tuple[str, Grounds]]:
     """Yield the columns whose verdict isn't known for nearly all applications, each with its most common reason."""
     with_git = [application for application in applications if world.conditions[application].git == "unknown"]
+    with_zone = () if _has_places_from_git(world) else applications
     columns: dict[str, tuple[str, Sequence[object]]] = {
-        "zone": (tr("Reachable from"), [application.exposure for application in applications]),
+        "zone": (tr("Reachable from"), [application.exposure for application in with_zone]),
         "git": (tr("In Git"), [application.git_verdict for application in with_git]),
     }
     for key, (title, verdicts) in columns.items():
@@ -206,6 +212,13 @@ def _list_unknown_columns(world: World, applications: Sequence[Application]) -> 
             verdict = max(unknown, key=lambda verdict: (bool(verdict.setting), unknown[verdict]))
             share = tr("{count} of {whole}", count=unknown.total(), whole=len(applications))
             yield key, replace(explain(title, verdict, str), answer=share)
+
+
+def _has_places_from_git(world: World) -> bool:
+    """Return whether a map from Git alone tells applications apart, if only by whether they have a route."""
+    if world.has_cluster or isinstance(world.all_applications, Missing):
+        return False
+    return len(place_applications(world.all_applications, has_cluster=False)) > 1
 
 
 def _choose_columns(world: World, rows: Sequence[Row], teams: Sequence[Team]) -> set[str]:
@@ -217,7 +230,7 @@ def _choose_columns(world: World, rows: Sequence[Row], teams: Sequence[Team]) ->
         "chart": not world.has_cluster and any(row.chart for row in rows),
         "namespace": not world.has_cluster,
         "environments": any(row.environments for row in rows),
-        "zone": any(row.keys["zone"] != "unknown" for row in rows),
+        "zone": _has_places_from_git(world) or any(row.keys["zone"] != "unknown" for row in rows),
         "team": bool(teams),
         "memory": any(row.memory for row in rows),
         "cpu": any(row.cpu for row in rows),

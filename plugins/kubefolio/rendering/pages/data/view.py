@@ -18,10 +18,13 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.repository import DocumentProblem, History
+from kubefolio.model.declared import list_undeployed
 from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.rendering.components.links import DATA
 from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.pages.base import File, Page, World
+from kubefolio.rendering.pages.undeployed import FolderGroup
 
 MAX_PROBLEMS = 200
 """Listed problems in the repository; the rest is counted."""
@@ -78,6 +81,9 @@ class DataView:
     exceptions: list[FileRow] | None
     """None if the site isn't scanned."""
     is_private: bool = False
+    unread: Sequence[str] = ()
+    """A sentence for each part of the repository that may have more applications."""
+    undeployed: Sequence[str] = ()
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -95,6 +101,8 @@ def build_pages(world: World) -> tuple[Page, ...]:
         more_problems=len(problems[MAX_PROBLEMS:]),
         exceptions=_list_exceptions(world.site),
         is_private=world.site.is_private,
+        unread=describe_unread(world.facts, for_owner=world.site.is_private) if world.is_partly_read else (),
+        undeployed=[FolderGroup(folder.path, [folder]).label for folder in list_undeployed(world.facts)],
     )
     description = tr("What was read for this site, when and from where, and what could not be read.")
     return (Page(DATA, "data/page.md.j2", tr("About this data"), description, view, (), prose=True),)

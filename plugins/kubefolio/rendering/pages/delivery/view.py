@@ -123,7 +123,7 @@ def _summarise(world: World, *, has_git: bool) -> Note:
 def _summarise_declared(world: World, repository: Repository | None) -> Note:
     count = len(world.conditions) + len(world.hidden)
     heading = trn("Git declares {count} application", "Git declares {count} applications", count)
-    if world.unread_notice:
+    if world.is_partly_read:
         heading = trn("Git declares at least {count} application", "Git declares at least {count} applications", count)
     if repository and repository.commit:
         commit = _format_commit(repository)

@@ -33,6 +33,7 @@ class _View:
     tabs: Sequence[Link]
     gaps: Sequence[str]
     unread_notice: Markup
+    is_partly_read: bool
     namespaces: dict[str, str]
     """The label of each, by name."""
     columns: dict[str, str]
@@ -77,6 +78,7 @@ def _build_page(world: World, key: str) -> Page:
         tabs=list_tabs(world, address),
         gaps=list(lists.describe_gaps([key])),
         unread_notice=world.unread_notice,
+        is_partly_read=world.is_partly_read,
         namespaces={name: world.site.labels.of_namespace(name) for name in namespaces},
         columns=table.titles,
         table=table.render(anchors),

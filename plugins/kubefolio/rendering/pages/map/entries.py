@@ -18,7 +18,7 @@ from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_zone, place_applications
+from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_reach, place_applications
 from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors, name_main_doors
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
 from kubefolio.rendering.pages.map.request_path import Step, list_steps
@@ -170,7 +170,7 @@ class EntryBuilder:
                 door=0,
                 nodes="",
                 links=(),
-                path=(Step(tr("Reachable from"), name_zone(self._world.site, zone)),),
+                path=(Step(tr("Reachable from"), name_reach(self._world, members[0])),),
                 states=(State(""),),
             )
 

@@ -13,7 +13,7 @@ from kubefolio.model.verdict import Stated
 from kubefolio.rendering.components.encode import format_time
 from kubefolio.rendering.pages.application.storage import qualify_date
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import Access, list_guards, name_doors, name_zone
+from kubefolio.rendering.pages.exposure import Access, list_guards, name_doors, name_reach
 from kubefolio.rendering.pages.parts import describe_total_size, format_more
 from kubefolio.rendering.pages.uses import name_target
 
@@ -35,7 +35,7 @@ def list_steps(
     """Yield who can reach an entry and how; for a single application, also how it runs and what it stores."""
     first = members[0]
     note = _explain_zone(world, members)
-    yield Step(tr("Reachable from"), name_zone(world.site, first.zone), note)
+    yield Step(tr("Reachable from"), name_reach(world, first), note)
     if from_outside := [way for way in ways if way.zone != "inside"]:
         yield Step(tr("Exposed through"), name_doors(from_outside), ", ".join(hosts[:_MAX_NAMES]))
     if len(members) > 1:

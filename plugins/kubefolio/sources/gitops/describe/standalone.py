@@ -3,7 +3,7 @@
 import posixpath
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple, get_args
 
@@ -14,16 +14,19 @@ from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.stages import production, promotion
 from kubefolio.facts.values import Body, string, strings
-from kubefolio.sources.gitops.describe.grouping import divide
+from kubefolio.sources.gitops.describe.grouping import Group, divide
 from kubefolio.sources.gitops.describe.inventory import declare_group, declare_manifests
+from kubefolio.sources.gitops.describe.members import is_workload
 from kubefolio.sources.gitops.describe.shared_stores import find_shared_stores
 from kubefolio.sources.gitops.files.folders import find_own_folder, is_retired_path, is_within, list_parents
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.follow import environments
 from kubefolio.sources.gitops.follow.delivery import Delivery
+from kubefolio.sources.gitops.follow.helmfile import is_helmfile, list_releases
 from kubefolio.sources.gitops.follow.k3s import install_helm_charts
 from kubefolio.sources.gitops.follow.roots import PLACEHOLDER
 from kubefolio.sources.gitops.follow.validity import without_invalid
+from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.render.helm import Release
 from kubefolio.sources.gitops.render.kustomize import REMOTE
 
@@ -39,7 +42,21 @@ class _Unit(NamedTuple):
 
 def read_standalone(delivery: Delivery, written: Sequence[Obj], top: str) -> dict[str, list[DeclaredApplication]]:
     """Return the applications below the folder `top` that are applied by hand, by environment ("" if there's one)."""
-    units = list(_Reader(delivery, top).list_units(written))
+    return _by_environment(list(_Reader(delivery, top).list_units(written)))
+
+
+def read_applied_by_hand(
+    delivery: Delivery, written: Sequence[Obj], path: str, deployed: Collection[str]
+) -> dict[str, list[DeclaredApplication]]:
+    """Return the applications in a file or folder of `applied_by_hand`, apart from the `deployed` files and folders."""
+    units = []
+    for unit in _Reader(delivery, path, deployed, is_stated=True).list_units(written):
+        stated = [msgspec.structs.replace(application, is_applied_by_hand=True) for application in unit.applications]
+        units.append(unit._replace(applications=stated))
+    return _by_environment(units)
+
+
+def _by_environment(units: list[_Unit]) -> dict[str, list[DeclaredApplication]]:
     names = {unit.environment for unit in units if any(each.listed for each in unit.applications)} - {""}
     if len(names) <= 1:
         units = [unit._replace(environment="") for unit in units]
@@ -53,10 +70,15 @@ def read_standalone(delivery: Delivery, written: Sequence[Obj], top: str) -> dic
 
 
 class _Reader:
-    def __init__(self, delivery: Delivery, top: str) -> None:
+    def __init__(
+        self, delivery: Delivery, top: str, deployed: Collection[str] = (), *, is_stated: bool = False
+    ) -> None:
         self._delivery = delivery
         self._repo = delivery.repo
         self._top = top
+        self._deployed = deployed
+        self._is_stated = is_stated
+        """Whether the owner says that `top` is applied by hand. Otherwise, that's only likely."""
         self._builds = {folder: delivery.kustomize.build(folder) for folder in self._list_kustomizations()}
         self._included: set[str] = set()
         for folder, build in self._builds.items():
@@ -66,13 +88,17 @@ class _Reader:
         """Return whether a path is below the folder being read, and not in an archive folder or inside a chart."""
         if not is_within(path, self._top) or is_retired_path(path.removeprefix(self._top)):
             return False
+        if (path or ".") in self._deployed and (path in self._repo.charts or path in self._repo.tree.files):
+            return False
         return not path or self._repo.charts.isdisjoint(list_parents(path))
 
     def _list_kustomizations(self) -> list[str]:
-        if self._repo.kustomization(self._top) and self._repo.settings.path is not None:
-            return [self._top]
-        folders = sorted(self._repo.tree.folders)
-        return [folder for folder in folders if self._repo.kustomization(folder) and self._is_wanted(folder)]
+        is_named = self._is_stated or self._repo.settings.path is not None
+        if is_named and self._repo.kustomization(self._top):
+            folders = [self._top]
+        else:
+            folders = list(filter(self._is_wanted, filter(self._repo.kustomization, sorted(self._repo.tree.folders))))
+        return [folder for folder in folders if self._repo.kustomization(folder) not in self._deployed]
 
     def list_units(self, written: Sequence[Obj]) -> Iterator[_Unit]:
         """Yield what's applied by hand: each outermost kustomization, and the charts and manifests outside them."""
@@ -89,6 +115,15 @@ class _Reader:
         for folder in sorted(self._repo.charts - self._included):
             if self._is_wanted(folder) and not self._is_inflated_in_place(folder):
                 yield from self._read_chart(folder)
+        if self._is_stated:
+            yield _Unit("", list(self._read_helmfiles()))
+
+    def _read_helmfiles(self) -> Iterator[DeclaredApplication]:
+        for file in sorted(self._repo.tree.files):
+            if self._is_wanted(file) and is_helmfile(self._repo, file):
+                for release, build in list_releases(self._repo, file):
+                    head = Obj({"metadata": {"name": release.name, "namespace": release.namespace}}, file, 0)
+                    yield declare_manifests(head, build, self._delivery)
 
     def _is_inflated_in_place(self, folder: str) -> bool:
         """Return whether a chart's folder has a kustomization that renders it."""
@@ -108,22 +143,35 @@ class _Reader:
     def _is_loose(self, obj: Obj) -> bool:
         if obj.file in self._included or PLACEHOLDER.search(obj.name) or not self._is_wanted(obj.file):
             return False
-        return self._builds.keys().isdisjoint(list_parents(obj.file))
+        if obj.file == self._top:
+            return True
+        folders = list_parents(obj.file)
+        if self._is_stated:  # what a deployed kustomization skips is retired
+            return not any(self._repo.kustomization(folder) for folder in folders if is_within(folder, self._top))
+        return self._builds.keys().isdisjoint(folders)
 
     def _divide(self, objects: Sequence[Obj]) -> list[DeclaredApplication]:
         build = install_helm_charts(Build(without_invalid(objects, self._repo)), self._delivery.helm)
         self._repo.helm_requests.update(build.helm_requests)
         groups, rest = divide(build.objects, splits=self._repo.splits, charts=build.unrendered)
-        applications = [declare_group(group, self._delivery, build) for group in groups if group.release is None]
+        applications = [self._declare(group, build) for group in groups if group.release is None]
         if shared_stores := find_shared_stores(applications):
             groups, rest = divide(build.objects, "", self._repo.splits, build.unrendered, shared_stores)
-            applications = [declare_group(group, self._delivery, build) for group in groups if group.release is None]
-        if not applications:
+            applications = [self._declare(group, build) for group in groups if group.release is None]
+        if self._is_stated:  # a release is followed like any other, but doesn't bring the routes beside it
+            rest += (obj for group in groups if group.release for obj in group.objects)
+        elif not applications:
             rest = [obj for obj in rest if obj.kind in get_args(ClassKind)]  # other folders use these
         if rest:
             shared = Obj({"metadata": {"name": "shared"}}, *rest[0].place)
             applications.append(declare_manifests(shared, Build(rest), self._delivery, listed=False))
         return applications
+
+    def _declare(self, group: Group, build: Build) -> DeclaredApplication:
+        is_named_after_folder = group.name == name_folder(group.folder)
+        if is_named_after_folder and self._top in self._repo.tree.files:  # the folder is about something else
+            group.name = next((obj.name for obj in group.objects if is_workload(obj)), group.name)
+        return declare_group(group, self._delivery, build)
 
     def _read_kustomization(self, folder: str) -> Iterator[DeclaredApplication]:
         """Yield a kustomization's applications: one per chart or remote base it installs, then its other manifests'."""
@@ -179,6 +227,9 @@ class _Reader:
             build = self._delivery.helm.render(folder, [given], Release(name, ""))
             build.objects = [_without_default_namespace(obj) for obj in build.objects]
             is_root = any(obj.is_delivery for obj in build.objects)
+            if is_root and self._is_stated:  # like Argo CD's chart, it may install software too
+                charts = {chart.name for chart in build.charts} - APPLICATION_CHARTS
+                is_root = not (charts or any(map(is_workload, build.objects)))
             may_deploy = build.objects or build.charts or build.unknown
             if may_deploy and not is_root:
                 self._repo.helm_requests.update(build.helm_requests)

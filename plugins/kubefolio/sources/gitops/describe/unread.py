@@ -15,7 +15,7 @@ Applications may be missing in these cases:
 import posixpath
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -33,6 +33,7 @@ from kubefolio.facts.repository import (
 from kubefolio.facts.software import plain
 from kubefolio.facts.values import text
 from kubefolio.sources.gitops.describe.members import is_workload
+from kubefolio.sources.gitops.describe.undeployed import list_read_paths
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.documents import decode
 from kubefolio.sources.gitops.files.folders import (
@@ -53,6 +54,7 @@ from kubefolio.sources.gitops.files.repository import (
     Repo,
 )
 from kubefolio.sources.gitops.files.submodules import list_submodules
+from kubefolio.sources.gitops.follow import helmfile
 from kubefolio.sources.gitops.follow.applicationset import NEEDS_CLUSTERS
 from kubefolio.sources.gitops.follow.delivery import Node
 from kubefolio.sources.gitops.follow.flux_instances import NO_SYNC_PATH
@@ -83,12 +85,7 @@ class _Tool(NamedTuple):
 
 
 _TOOLS = (
-    _Tool(
-        "helmfile",
-        r"(^|/)helmfile[^/]*(/[^/]+)?\.(ya?ml|gotmpl)$",
-        r"^(releases|helmfiles):",
-        r"^ {0,4}- name: *(?:&\S+ )?(\S+)$(?!\s+url:)",
-    ),
+    _Tool("helmfile", helmfile.PATH, helmfile.CONTENT, helmfile.RELEASE),
     _Tool(
         "Terraform",
         r"\.(tf|tofu)$",
@@ -355,12 +352,12 @@ def _may_be_workload(backend: Backend) -> bool:
     return "@" not in backend.service and not backend.service.startswith(tuple(SIGN_IN_PROXIES))
 
 
-def find_unreached(repo: Repo, written: Sequence[Obj], nodes: Sequence[Node]) -> Iterator[Unread]:
+def find_unreached(
+    repo: Repo, written: Sequence[Obj], nodes: Sequence[Node], applied: Collection[str] = ()
+) -> Iterator[Unread]:
     """Yield the application folders that nothing deploys, if they're the majority: then a root was probably missed."""
-    reached = {node.obj.file for node in nodes}
-    for node in nodes:
-        reached.update(node.build.paths, (obj.file for obj in node.build.objects))
-        reached.update(posixpath.join(path, "Chart.yaml") for path in node.build.paths & repo.charts)
+    reached = {node.obj.file for node in nodes} | list_read_paths(nodes) | set(applied)
+    reached.update([posixpath.join(path, "Chart.yaml") for path in reached & repo.charts])
     files = {obj.file for obj in written if is_workload(obj) or obj.kind in ("HelmRelease", "Application")}
     files.update(posixpath.join(folder, "Chart.yaml") for folder in repo.charts)
     unreached = {file for file in files - reached if not (is_retired_path(file) or is_trial_path(file))}

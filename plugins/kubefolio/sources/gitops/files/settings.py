@@ -19,6 +19,8 @@ class GitopsSettings(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_f
     """Environment variable with an access token."""
     path: str | None = None
     """Entry point: only what can be reached from there is deployed. None: find the roots."""
+    applied_by_hand: tuple[Text, ...] | None = None
+    """Folders or files that are deployed although no entry point leads there. None: `init` hasn't asked yet."""
     environment: Text | None = None
     """Environment to show. None: production, or what all environments have in common."""
     environments: tuple[Text, ...] = ()

@@ -253,6 +253,16 @@ class Roots:
             return self.installed(target)
         return [Start(obj, obj.file) for obj in deliveries(self.delivery.flux.generated(target).objects)]
 
+    def find_applied(self, paths: Iterable[str], nodes: Iterable[Node]) -> list[Start]:
+        """Return the further roots in files and folders that are applied by hand, given what's deployed already."""
+        followed = {node.obj.place for node in nodes}
+        starts = [start for path in paths for start in self.entry(path) or ()]
+        starts = [start for start in starts if start.obj.place not in followed and is_complete(start.obj)]
+        for start in starts:
+            self.reaches[start.obj.place] = self.reach([start.obj])
+        tops = {obj.place for obj in self.topmost([start.obj for start in starts])}
+        return [start for start in starts if start.obj.place in tops]
+
     def installed(self, folder: str) -> list[Start]:
         """Return the Argo CD and Flux objects that a hand-installed chart renders, for each of its environments."""
         values = environments.of_chart(self.repo, folder, self.rendered) or {"": []}
