@@ -6,7 +6,9 @@ from pathlib import Path
 import msgspec
 import pytest
 
+from kubefolio.cli.setup.tried import remember_answers
 from kubefolio.config.load import load_settings
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.diagram.software import find_software
 from kubefolio.rendering.pages.base import World
@@ -73,6 +75,15 @@ def test_a_ticked_folder_is_saved_and_its_host_is_in_the_next_question():
     assert said.index(QUESTION) < said.index("hubble.example.org")
     assert saved() == ("bootstrap/cilium",)
     assert QUESTION not in run("init", answers=SKIPS)
+
+
+def test_an_answer_to_try_is_only_opened_again_for_new_ways_in():
+    remember_answers(str(Path("../infra").resolve()), exposure=StatedExposure(internet=()))
+    assert "hubble.example.org" in start("1", "", "1", "")
+    assert load_settings(Path("mkdocs.yml")).exposure.internet
+    said = run("init", "../other", "--team", "--name", "Lab", "--from", "../infra", answers=["2", "", *SKIPS])
+    assert "Kept your answer" in said
+    assert "does the internet reach?" not in said
 
 
 def test_none_is_an_answer_too():

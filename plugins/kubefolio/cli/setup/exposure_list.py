@@ -128,6 +128,12 @@ def can_ask(facts: FactSet) -> bool:
     return facts.edition != "public" and not facts.example and _Checklist(facts).has_choice
 
 
+def has_new_rows(facts: FactSet, before: FactSet) -> bool:
+    """Return whether the list has a way in that it lacked with earlier facts."""
+    known = {row.entry for row in list_ways_in(before)}
+    return any(row.entry not in known for row in list_ways_in(facts))
+
+
 def ask_exposure(facts: FactSet, ask: Callable[[str, str], str]) -> StatedExposure | None:
     """Show the list until the owner confirms it, and return their answer; None if they skip it, or input ends.
 
