@@ -267,6 +267,15 @@ def test_hiding_a_unit_that_runs_nothing_hides_no_application(tmp_path):
 
 
 @pytest.mark.slow
+def test_an_alias_that_is_listed_apart_is_not_called_an_application(tmp_path):
+    site = make_site(tmp_path, {"alias": ["spare"]})
+    site.succeed("build")
+    listed = site.read("site/applications/index.html")
+    assert "Private folder 1" in listed
+    assert "Private application" not in listed
+
+
+@pytest.mark.slow
 def test_options_still_accept_the_names_of_what_runs_nothing(tmp_path):
     corrections = {"merge": {"pantry": ["front", "spare"]}, "rename": {"nas": "disks"}}
     site = make_site(tmp_path, {}, applications=corrections, dependencies={"add": {"pantry": ["nas"]}})
