@@ -114,6 +114,7 @@ def test_only_the_owner_is_told_what_is_left_out():
     for address in ("applications", "data"):
         assert "bootstrap/vault" in page(address)
         assert "Not read: what's deployed with helmfile" in page(address)
+    assert ("archive" in page("applications"), "archive (plex)" in page("data")) == (False, True)
     assert "Reachable from No route found" in page("applications/notes")
     assert "Reachable from No route found" in page("applications")
 

@@ -76,6 +76,8 @@ class UndeployedFolder(msgspec.Struct, frozen=True):
     """The applications' folders that it has or includes, if they're called differently."""
     is_set_aside: Public[bool] = False
     """Whether it's named like an archive, an example or a test, or is a file that a deployed kustomization skips."""
+    is_excluded: Public[bool] = False
+    """Whether an ApplicationSet's generator excludes it. It may be switched off, or applied by hand."""
 
 
 class Readme(msgspec.Struct, frozen=True):

@@ -9,7 +9,16 @@ from kubefolio.rendering.pages.undeployed import group_folders, name_undeployed
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from tests.sources.gitops.conftest import write
-from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, kustomization, of_chart, release
+from tests.sources.gitops.manifests import (
+    DEPLOYMENT,
+    application,
+    application_set,
+    git_generator,
+    in_folder,
+    kustomization,
+    of_chart,
+    release,
+)
 
 GATEWAY = """\
 apiVersion: gateway.networking.k8s.io/v1
@@ -171,6 +180,14 @@ def test_a_clusters_own_bootstrap_folder_is_only_for_that_cluster(reading):
 def test_an_archive_is_one_entry_and_is_set_aside(reading):
     files = DEPLOYED | {f"archive/{name}/all.yaml": workload(name) for name in ("plex", "sonarr")}
     assert reading(files).repository.undeployed == (UndeployedFolder("archive", ("plex", "sonarr"), True),)
+
+
+def test_a_folder_that_a_generator_excludes_is_still_offered(reading):
+    generator = git_generator("directories: [{path: 'apps/*'}, {path: apps/cilium, exclude: true}]")
+    files = {f"apps/{name}/all.yaml": workload(name) for name in ("notes", "cilium")}
+    files["set.yaml"] = application_set(f"[{generator}]", name="{{path.basename}}", path="{{path}}")
+    assert reading(files).repository.undeployed == (UndeployedFolder("apps/cilium", is_excluded=True),)
+    assert listed(reading(files, ("apps/cilium",))) == ["cilium", "notes"]
 
 
 def test_a_folder_that_is_gone_gets_one_warning(reading):

@@ -67,14 +67,20 @@ def name_undeployed(folders: Sequence[UndeployedFolder]) -> str:
 
 
 def render_undeployed(world: World, page: str) -> Markup:
-    """Return a notice that names the folders, and links to their whole list; empty without any."""
+    """Return a notice with the folders that the owner may miss; empty without any.
+
+    Those that Git leaves out on purpose would be a notice forever, so they're only in the whole list that it links to.
+    """
     folders = list_undeployed(world.facts)
+    has_whole_list = world.site.places.has(DATA)
+    if has_whole_list:
+        folders = tuple(folder for folder in folders if not (folder.is_set_aside or folder.is_excluded))
     if not folders:
         return Markup()
     text = sentence(
         "Left out, because nothing was found that deploys them: {folders}.", folders=name_undeployed(folders)
     )
     more = Markup()
-    if world.site.places.has(DATA):
+    if has_whole_list:
         more = Markup(' <a href="{}">{}</a>').format(relative(page, DATA), tr("Do you apply one by hand?"))
     return fill('<p class="kf-notice kf-unread">{}{}</p>', text, more)

@@ -16,11 +16,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import UndeployedFolder
-from kubefolio.facts.values import mappings, string, strings, text
+from kubefolio.facts.values import mappings, nested, string, strings, text
 from kubefolio.sources.gitops.describe import network
 from kubefolio.sources.gitops.describe.members import is_workload
+from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.folders import find_own_folder, is_retired_path, is_trial_path, list_parents
+from kubefolio.sources.gitops.files.globs import file_pattern
 from kubefolio.sources.gitops.files.repository import YAML, Obj
 from kubefolio.sources.gitops.follow.argocd import sources_of
 from kubefolio.sources.gitops.follow.delivery import Node
@@ -60,6 +62,7 @@ class _Finder:
         self._patch_files = roots.patch_files
         self._read = list_read_paths(nodes) | set(applied)
         self._followed = {node.obj.place for node in nodes}
+        self._sets = [node.obj for node in nodes if node.obj.kind == "ApplicationSet"]
         self._opaque: set[str] = set()
         """The folders that are deployed in a way that we can't render, such as by a plugin."""
         for node in nodes:
@@ -132,14 +135,26 @@ class _Finder:
             archive = _find_archive(entry)
             place = archive if archive and archive not in with_deployed else self._widen(entry, crowded)
             contents[place].update(name_folder(find_own_folder(posixpath.dirname(file))) for file in files)
-        return tuple(self._describe(place, contents[place]) for place in sorted(contents))
+        excluded = set(take_assured(self._list_excluded(contents)))
+        return tuple(self._describe(place, contents[place], excluded) for place in sorted(contents))
 
-    def _describe(self, place: str, names: set[str]) -> UndeployedFolder:
+    def _list_excluded(self, places: Collection[str]) -> Iterator[str]:
+        for application_set in self._sets:
+            for rule in nested(application_set.spec.get("generators")):
+                if rule.get("exclude") is True:
+                    yield from filter(file_pattern(string(rule.get("path"))).match, places)
+
+    def _describe(self, place: str, names: set[str], excluded: Collection[str]) -> UndeployedFolder:
         own_names = set(map(name_folder, (place, *list_parents(place))))
         contents = sorted(name for name in names - own_names if not is_collection(name))
         is_archived = place != "." and (is_retired_path(place) or is_trial_path(f"{place}/"))
         is_skipped = place in self._repo.tree.files and self._repo.kustomization(posixpath.dirname(place)) in self._read
-        return UndeployedFolder(text(place), tuple(map(text, contents)), is_set_aside=is_archived or is_skipped)
+        return UndeployedFolder(
+            text(place),
+            tuple(map(text, contents)),
+            is_set_aside=is_archived or is_skipped,
+            is_excluded=place in excluded,
+        )
 
     def _widen(self, file: str, crowded: Collection[str]) -> str:
         folder = posixpath.dirname(file)
