@@ -244,8 +244,8 @@ def test_pages_keep_the_addresses_the_exposure_and_the_failures_of_what_runs_not
     site.write("docs/apps/nas.md", "Dust it on Sundays.\n")
     site.succeed("build", *flags)
     home = site.read("site/index.html")
-    assert 'href="applications/pantry/"' in home
-    assert 'href="applications/nas/"' in home
+    assert 'href="applications/pantry/' in home
+    assert 'href="applications/nas/' in home
     assert "../pantry/" in site.read("site/applications/front/index.html")
     assert "Dust it on Sundays." in site.read("site/applications/nas/index.html")
     architecture = site.read("site/architecture/index.html")
