@@ -49,6 +49,7 @@ CASES = {
     "a claim that no pod uses": ([CLAIM], "Healthy", None),
     "a long Job": ([JOB], "Healthy", None),
     "an Ingress doesn't excuse a Certificate": ([INGRESS, NEVER_ISSUED], "Progressing", NOT_READY),
+    "a Job doesn't excuse a Certificate": ([JOB, NEVER_ISSUED], "Progressing", NOT_READY),
     "a claim doesn't excuse a SealedSecret": ([CLAIM, SEALED], "Progressing", None),
 }
 
@@ -87,4 +88,6 @@ def test_a_long_progressing_is_only_dropped_for_a_harmless_cause(ask_argo_cd, ob
     about_certificates = [remark for remark in record_of(cluster).remarks if "certificate" in remark]
     assert about_certificates == ([warning] if warning else [])
     page = html.unescape(show(facts)["applications/shop"])
-    assert ("argocd app get argocd/shop" in page) == (status == "Progressing")
+    text = page.partition("What we know")[2]
+    for clue in ("Argo CD waits for an object other than its pods", "argocd app get argocd/shop"):
+        assert (clue in text) == (status == "Progressing")

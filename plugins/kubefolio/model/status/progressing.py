@@ -1,10 +1,11 @@
 """Why a GitOps controller reports Progressing although an application's pods have long been ready.
 
 Argo CD's health rules have no time limit, and its Application doesn't say which object it waits for. So we compare the
-objects that it lists with those that we've read. Three causes are harmless:
+objects that it lists with those that we've read. Four causes are harmless:
 
 - An Ingress has no address, as is usual behind a tunnel. One that nothing serves has its own warning.
 - A claim waits for its first pod. If a pod waited for the claim, that pod would show it.
+- A Job is still running. We judge each Job ourselves.
 - A Pod doesn't have `restartPolicy: Always`, so Argo CD waits for it to end. We judge each pod ourselves.
 
 None of them explains it while a Certificate or a secret of the same Application is known to be waiting.
@@ -16,7 +17,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.ownership import Key
 
 
-def has_harmless_cause(application: GitopsApplication, facts: FactSet) -> bool:
+def has_harmless_cause(application: GitopsApplication, facts: FactSet, *, runs_job: bool) -> bool:
     """Return whether something harmless explains that an application is Progressing."""
     if application.engine == "flux":  # it says so during every reconciliation, and reports a failure at its timeout
         return True
@@ -25,7 +26,7 @@ def has_harmless_cause(application: GitopsApplication, facts: FactSet) -> bool:
         return False
     has_pod = any(kind == "Pod" for kind, _namespace, _name in objects)
     has_unused_claim = not objects.isdisjoint(_list_pending_claims(facts))
-    return has_pod or has_unused_claim or has_ingress_without_address(application, facts)
+    return runs_job or has_pod or has_unused_claim or has_ingress_without_address(application, facts)
 
 
 def has_ingress_without_address(application: GitopsApplication, facts: FactSet) -> bool:

@@ -81,6 +81,7 @@ def list_clues(world: World, application: Application) -> tuple[Clue, ...]:
     elif is_failing:
         clues += _list_workload_clues(application, condition)
     elif application.gitops and _is_waiting(application):
+        clues.append(Clue(tr("Reason"), condition.why))
         command = format_command("argocd app get {}/{}", application.gitops.namespace, application.gitops.name)
         clues.append(Clue(tr("What to check next"), command, is_command=True))
     return tuple(clue for clue in clues if clue.text and _may_show(world, clue))
