@@ -14,7 +14,7 @@ PAGE = "a/b c/index.html"
 
 
 def rewrite(text: str, root: str = "/") -> str:
-    return FileLinks(FILES, root).rewrite_document(PAGE, text)
+    return FileLinks(FILES, f"https://lab.example.org{root}").rewrite_document(PAGE, text)
 
 
 def follow(text: str) -> str:
@@ -55,6 +55,10 @@ def follow(text: str) -> str:
         ("../100%25/", "a/100%/index.html"),
         ("&#46;&#46;&#47;&#63;node&#61;a&amp;sort&#61;b&#35;c", "a/index.html?node=a&sort=b#c"),
         ("/img/rack.png?v=1", "img/rack.png?v=1"),
+        ("https://lab.example.org", "index.html"),
+        ("https://lab.example.org/a/#top", "a/index.html#top"),
+        ("http://LAB.example.org/img/rack.png", "img/rack.png"),
+        ("//lab.example.org/a", "a/index.html"),
     ],
 )
 def test_an_address_in_the_site_leads_to_a_file(form, address, file):
@@ -65,6 +69,7 @@ def test_an_address_in_the_site_leads_to_a_file(form, address, file):
     "text",
     [
         '<a href="https://example.org/a/">x</a> <a href="//example.org/a/">x</a> <a href="mailto:a">x</a>',
+        '<a href="https://lab.example.org/grafana/">x</a> <a href="https://lab.example.org:8443/a/">x</a>',
         '<a href="#top">x</a> <a href="?sort=a">x</a> <a href="">x</a> <img src=../../img/rack.png>',
         '<a href="/grafana/">x</a> <a href="../gone/">x</a> <a href="../../../a/">x</a>',
         '<code>&lt;a href="../"&gt;</code> <!-- <a href="../"> --> <textarea><a href="../"></textarea>',
@@ -79,4 +84,6 @@ def test_other_addresses_and_text_stay_as_they_are(text):
 def test_a_site_below_a_path_only_has_the_addresses_below_that():
     assert follow(rewrite('<a href="/docs/a/">x</a>', "/docs/")) == "a/index.html"
     assert follow(rewrite('<a href="/docs">x</a>', "/docs/")) == "index.html"
-    assert rewrite('<a href="/a/">x</a>', "/docs/") == '<a href="/a/">x</a>'
+    assert follow(rewrite('<a href="https://lab.example.org/docs/a/">x</a>', "/docs/")) == "a/index.html"
+    for outside in ('<a href="/a/">x</a>', '<a href="https://lab.example.org">x</a>'):
+        assert rewrite(outside, "/docs/") == outside

@@ -12,7 +12,6 @@ import re
 from base64 import b64encode
 from collections.abc import Collection, Iterator
 from pathlib import Path
-from urllib.parse import urlsplit
 
 from kubefolio.pipeline.publish.file_links import FileLinks
 from kubefolio.privacy.decoding import list_files
@@ -35,7 +34,7 @@ _ICON_URL = re.compile(r"""url\("?(?P<file>icons/(?P<name>[\w-]+)\.svg)"?\)""")
 def prepare_for_disk(site: Path, site_url: str, *, has_folder_urls: bool) -> None:
     """Change a finished site so that its links, icons and search need no server."""
     files = list_files(site)
-    links = FileLinks(files, urlsplit(site_url).path.rstrip("/") + "/")
+    links = FileLinks(files, site_url)
     icons: set[str] = set()
     for path in files:
         is_for_any_address = posixpath.basename(path) == "404.html"  # only a server shows it

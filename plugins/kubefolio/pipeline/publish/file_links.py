@@ -7,7 +7,7 @@ import posixpath
 import re
 from collections.abc import Collection
 from functools import partial
-from urllib.parse import quote, unquote
+from urllib.parse import quote, unquote, urlsplit
 
 _INDEX = "index.html"
 _ATTRIBUTES = r"""(?:[^>"']+|"[^"]*"|'[^']*')*+"""
@@ -20,8 +20,11 @@ _ELEMENT = re.compile(
 """Elements with an address, and those whose text may only look like one."""
 _ATTRIBUTE = re.compile(r"""(?P<name>[\w:-]+)\s*=\s*(?P<value>"[^"]*"|'[^']*'|[^\s>]+)""")
 _ADDRESS_NAMES = frozenset({"href", "xlink:href", "src", "data", "poster"})
-_ADDRESS = re.compile(r"(?![a-z][a-z0-9+.-]*:|//)(?P<path>[^?#]+)(?P<rest>.*)", re.DOTALL | re.IGNORECASE)
-"""One without a host, and with a path."""
+_ADDRESS = re.compile(
+    r"(?:(?:https?:)?//(?P<host>[^/?#]+)|(?![a-z][a-z0-9+.-]*:|//))(?P<path>[^?#]*)(?P<rest>.*)",
+    re.DOTALL | re.IGNORECASE,
+)
+"""One on the web, with a host or without."""
 _REFRESH = re.compile(r"(?P<start>\d+; *url=)(?P<address>.+)", re.IGNORECASE)
 _REDIRECT = re.compile(r"""(?P<start>location\.(?:href ?= ?|replace\()["'`])(?P<address>[^"'`]+)""")
 """In the script of a page that has moved, which keeps the anchor."""
@@ -30,10 +33,12 @@ _REDIRECT = re.compile(r"""(?P<start>location\.(?:href ?= ?|replace\()["'`])(?P<
 class FileLinks:
     """Rewrites the addresses that lead to a file of the site, so that they work with a server and without."""
 
-    def __init__(self, files: Collection[str], root: str) -> None:
-        """Take the paths of the site's files, and the path that it's served at, like `/`."""
+    def __init__(self, files: Collection[str], site_url: str) -> None:
+        """Take the paths of the site's files, and its URL, which may be empty."""
+        url = urlsplit(site_url)
         self._files = frozenset(files)
-        self._root = root
+        self._host = url.netloc.lower()
+        self._root = url.path.rstrip("/") + "/"
 
     def rewrite_document(self, path: str, text: str) -> str:
         """Return the HTML or SVG of a file with each of its addresses rewritten."""
@@ -45,8 +50,11 @@ class FileLinks:
         parts = _ADDRESS.fullmatch(address)
         if not parts:
             return address
-        path = parts["path"]
-        is_absolute = path.startswith("/")
+        host, path = parts["host"], parts["path"]
+        may_name_a_file = host.lower() == self._host if host else bool(path)
+        if not may_name_a_file:
+            return address
+        is_absolute = bool(host) or path.startswith("/")
         if is_absolute and not f"{path}/".startswith(self._root):
             return address
         from_root = path[len(self._root) :] if is_absolute else posixpath.join(quote(folder), path)
