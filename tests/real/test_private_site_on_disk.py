@@ -117,6 +117,17 @@ def test_the_search_of_the_engines_own_theme_works_too(tmp_path, engine, browser
         expect(page.locator("h1")).to_contain_text("Restore the photos")
 
 
+@ENGINES
+def test_a_theme_with_instant_navigation_still_sets_up_its_pages(tmp_path, engine, browser):
+    theme = {"name": "material", "font": False, "features": ["navigation.instant", "content.code.copy"]}
+    site = write_site(tmp_path, engine, look=False, theme=theme)
+    site.write("docs/about.md", "# About\n\n    restic snapshots\n")
+    site.succeed("build", "--private")
+    with browser.page() as page:
+        page.goto((tmp_path / "site/about/index.html").as_uri())
+        expect(page.get_by_title("Copy to clipboard")).to_be_attached()
+
+
 def test_a_page_can_read_the_signed_facts_byte_for_byte(tmp_path, browser):
     site = write_site(tmp_path, "mkdocs")
     site.write("docs/facts.signature.json", '{"key":  "é"}\n')
@@ -144,6 +155,8 @@ def test_the_pod_serves_it_at_the_usual_addresses(tmp_path, engine, browser, ser
         expect(page.locator(f'.kf-search a[href^="{url}/applications/lists/volumes/#"]')).to_be_visible()
         page.goto(f"{url}/old/")
         expect(page).to_have_url(f"{url}/about/")
+        for path in ("runbooks/restore/index.md", "llms-full.txt"):
+            assert "# Restore the photos" in page.request.get(f"{url}/{path}").text()
     assert errors == []
 
 

@@ -29,6 +29,16 @@
   }
   changeLinks((path) => path.replace(/\/$/, "/index.html"));
 
+  /* With instant navigation, Material sets up no page from a disk. So its settings lose that before it reads them. */
+  new MutationObserver((_, observer) => {
+    const settings = document.getElementById("__config");
+    if (!settings?.nextElementSibling) return; // they aren't complete yet
+    observer.disconnect();
+    const config = JSON.parse(settings.textContent);
+    config.features = config.features?.filter((name) => !name.startsWith("navigation.instant"));
+    settings.textContent = JSON.stringify(config);
+  }).observe(document.documentElement, { childList: true, subtree: true });
+
   const load = (page, src) => new Promise((onload, onerror) => {
     page.head.append(Object.assign(page.createElement("script"), { src, onload, onerror }));
   });
