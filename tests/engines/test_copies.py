@@ -76,6 +76,16 @@ def test_a_public_site_has_the_same_copies_on_both_engines_and_none_of_the_priva
 
 
 @pytest.mark.slow
+def test_the_private_full_text_has_each_language_of_static_i18n(tmp_path):
+    languages = [{"locale": "en", "name": "English", "default": True}, {"locale": "es", "name": "Español"}]
+    site = write_site(tmp_path, plugins=[{"i18n": {"languages": languages}}])
+    site.write("docs/index.es.md", "# Inicio\n\nBienvenida.\n")
+    site.succeed("build", "--private")
+    lines = site.read("site/llms-full.txt").splitlines()
+    assert lines.count("Welcome.") == lines.count("Bienvenida.") == 1
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("has_gate", [True, False])
 def test_a_dirty_public_build_keeps_nothing_of_the_private_site(tmp_path, has_gate):
     site = write_site(tmp_path, plugins=["search"])
@@ -141,3 +151,12 @@ def test_grep_finds_a_name_as_it_is_typed(name, is_generated):
 
 def test_code_keeps_its_entities():
     assert convert_for_grep("<p><code>&amp;#32;</code></p>", Results(), is_generated=False) == "`&#32;`\n"
+
+
+def test_a_link_to_a_file_with_a_space_in_its_name_stays_a_link():
+    content = '<p><a href="my disks.csv">Disks</a> <img alt="Rack" src="my rack.png"></p>'
+    text = convert_for_grep(content, Results(), is_generated=False)
+    assert (
+        MarkdownIt().render(text)
+        == '<p><a href="my%20disks.csv">Disks</a> <img src="my%20rack.png" alt="Rack" /></p>\n'
+    )

@@ -48,6 +48,8 @@ def convert_prose(html: str) -> str:
     for element in soup.find_all():  # CSS selectors would take as long as parsing and converting
         if element.name == "svg" or _DECORATION.intersection(_list_classes(element)):
             element.extract()
+    for element in soup.find_all(["a", "img"]):
+        _quote_spaces(element)
     for table in soup.find_all(class_="highlighttable"):  # code beside its line numbers
         for element in (*table.find_all(["tbody", "tr", "td"]), table):
             element.unwrap()
@@ -56,6 +58,13 @@ def convert_prose(html: str) -> str:
             element.insert_after(" ")
     converter = _Converter(heading_style=ATX, bullets="-", sub_symbol="<sub>", sup_symbol="<sup>")
     return converter.convert_soup(soup).strip() + "\n"
+
+
+def _quote_spaces(element: Tag) -> None:
+    """Keep a space in a file's name from ending its link. Zensical leaves those in the HTML."""
+    for name in ("href", "src"):
+        if element.has_attr(name):
+            element[name] = str(element[name]).strip().replace(" ", "%20")
 
 
 def _list_classes(element: Tag) -> list[str]:
