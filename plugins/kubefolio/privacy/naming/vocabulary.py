@@ -42,6 +42,8 @@ class Vocabulary:
     """False with `software: alias`, which makes the names of public software the owner's."""
     suffixes: frozenset[str]
     """The random words that end the names of this cluster's pods and Jobs."""
+    owner_accounts: frozenset[str] = frozenset()
+    """The accounts that have the GitOps repositories. Their owner may also publish software that we know."""
 
     def is_generic(self, key: str, known: Collection[str] = ()) -> bool:
         """Return whether a name that somebody chose has only known names and common words, perhaps with counters."""
@@ -75,8 +77,8 @@ class Vocabulary:
         return is_attached and len(stem) > 1 and (stem in software or stem in ordinary())
 
     def is_publisher(self, part: str) -> bool:
-        """Return whether a part of an image's path is an account that publishes public software."""
-        return self.has_software and part in publishers()
+        """Return whether a part of an image's path is somebody else's account that publishes public software."""
+        return self.has_software and part in publishers() and part not in self.owner_accounts
 
     def list_own_parts(self, image: str) -> tuple[str, ...]:
         """Return the keys of the parts of an image's path that don't belong to public software."""
