@@ -160,3 +160,9 @@ def test_a_link_to_a_file_with_a_space_in_its_name_stays_a_link():
         MarkdownIt().render(text)
         == '<p><a href="my%20disks.csv">Disks</a> <img src="my%20rack.png" alt="Rack" /></p>\n'
     )
+
+
+def test_a_paragraph_below_a_table_is_no_part_of_its_last_row():
+    content = "<table><tr><th>Volume</th></tr><tr><td>data</td></tr></table><p>Some may be missing.</p>"
+    text = convert_for_grep(content, Results(), is_generated=True)
+    assert "</table>\n<p>Some may be missing.</p>" in MarkdownIt().enable("table").render(text)

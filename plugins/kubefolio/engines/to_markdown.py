@@ -28,7 +28,7 @@ _MARKS = (
     (re.compile(r"<h([1-6])\b[^>]*>"), lambda match: f"\0{'#' * int(match[1])} "),
     (re.compile(r"<li\b[^>]*>|<dt>"), "\0- "),
     (re.compile(r"</dt>"), ": "),
-    (re.compile(r"</(?:p|h\d|[uod]l|div|summary)>"), "\0"),
+    (re.compile(r"</(?:p|h\d|[uod]l|div|summary|table)>"), "\0"),
 )
 """HTML → Markdown, in this order; \\0 starts a new line, since other white space is collapsed."""
 _TEXTS = {f"&#{ord(char)};": char for char in "-./:,+';()%=@"}
