@@ -98,6 +98,8 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     links: Private[Links] = ()
     decryption_secret: Private[Untrusted] = Untrusted("")
     """The Secret with the key of SOPS, in its own namespace; empty if it names none, and in older snapshots."""
+    variable_secrets: Private[tuple[Untrusted, ...]] = ()
+    """The Secrets in `postBuild.substituteFrom` that aren't optional."""
 
     @property
     def is_local(self) -> bool:

@@ -10,9 +10,10 @@ from kubefolio.facts.editions import Private, Public
 ConfigKind = Literal["Secret", "ConfigMap"]
 Purpose = Literal["variables", "files", "pull", "driver", "tls"]
 """pull: credentials for a registry; driver: credentials for a volume's storage."""
-StartPurpose = Literal["decryption", "source", "server", "renderer"]
-"""decryption: the key of SOPS; source: the login for one of Flux's sources; server: what a secret server takes;
-renderer: what Argo CD's repo server mounts, such as a plugin's key."""
+StartPurpose = Literal["decryption", "source", "variables", "server", "renderer", "repository"]
+"""decryption: the key of SOPS; source: the login for one of Flux's sources; variables: what Flux substitutes;
+server: what a secret server takes; renderer: what Argo CD's repo server mounts, such as a plugin's key; repository:
+what registers a repository with Argo CD."""
 Retention = tuple[tuple[str, Untrusted], ...]
 """Rules with their amounts, such as `("daily", "7")`. `age` has a duration of Go; in `within`, `2m` are months."""
 

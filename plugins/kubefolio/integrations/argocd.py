@@ -392,6 +392,7 @@ INTEGRATION = Integration(
             compared_at=moment("status.reconciledAt"),
             ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[_IgnoredWire]]),
             decryption_secret=constant(""),
+            variable_secrets=constant(()),
             ignores_images=convert(_ignores_images, "spec.ignoreDifferences"),
         ),
         Kind(

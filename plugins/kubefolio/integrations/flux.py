@@ -238,6 +238,16 @@ def _source_kind(field: str, kind: str) -> Kind:
     return Kind(field, names, url=convert(_read_url, "spec.url"), secret="spec.secretRef.name")  # noqa: S106  # a path
 
 
+class _VariablesWire(Wire):
+    kind: str = ""
+    name: str = ""
+    optional: bool = False
+
+
+def _name_variable_secrets(sources: list[_VariablesWire] | None) -> tuple[Text, ...]:
+    return tuple(Text(source.name) for source in sources or () if source.kind == "Secret" and not source.optional)
+
+
 def _list_default_keys(release: Release) -> Iterator[StartSecret]:
     """Yield the key of SOPS that a patch gives kustomize-controller for all Kustomizations."""
     for patch in mappings(dotted(release.values, "instance.kustomize.patches")):
@@ -330,6 +340,7 @@ INTEGRATION = Integration(
             revision="status.lastAppliedRevision",
             decrypts=convert(lambda provider: provider == "sops", "spec.decryption.provider", types=[str]),
             decryption_secret="spec.decryption.secretRef.name",  # noqa: S106  # a path
+            variable_secrets=convert(_name_variable_secrets, "spec.postBuild.substituteFrom"),
             history=convert(_list_applied, "status.history"),
             app_version=constant(""),
             deployed_at=convert(_find_last_applied, "status.history"),
@@ -352,6 +363,7 @@ INTEGRATION = Integration(
             source_object=convert(_refer_to_source, "metadata.namespace", "spec.chart.spec.sourceRef", "spec.chartRef"),
             revision=latest_release("chart_version"),
             decryption_secret=constant(""),
+            variable_secrets=constant(()),
             history=convert(releases, "status.history"),
             deployed_at=latest_release("last_deployed"),
             app_version=latest_release("app_version"),

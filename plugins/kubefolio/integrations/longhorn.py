@@ -3,9 +3,12 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 
 import msgspec
+from yaml import YAMLError
 
+from kubefolio.core import bounded_yaml
 from kubefolio.core.language import mark
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Store, Trait
 from kubefolio.facts.base import Missing
@@ -14,7 +17,7 @@ from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import DiskRoom, LonghornJob, LonghornVolume
-from kubefolio.facts.values import Body, dotted, mapping
+from kubefolio.facts.values import Body, dotted, mapping, string
 from kubefolio.integrations.longhorn_placement import (
     DRIVER,
     SETTINGS,
@@ -57,6 +60,8 @@ _ON_LONGHORN = Trait("longhorn-volume")
 _OWN_JOBS = Trait("longhorn-own-jobs")
 _BUCKET = re.compile(r"(s3|azblob)://[a-z0-9._-]+@(?!.*@)")
 """Longhorn writes a bucket where other URLs have a user, as in `s3://bucket@region/folder`."""
+_DEFAULTS = {"longhorn-default-resource": "default-resource.yaml", "longhorn-default-setting": "default-setting.yaml"}
+"""The ConfigMaps that Longhorn starts from, each with the key that has its settings."""
 
 
 def enabled(prefix: str) -> Conversion:
@@ -202,9 +207,43 @@ def _list_chart_targets(release: Release) -> Iterator[Body]:
     """Yield the BackupTarget in the values of Longhorn's chart. Version 1.8 moved it out of `defaultSettings`."""
     for section in ("defaultBackupStore", "defaultSettings"):
         if url := release.read(f"{section}.backupTarget"):
-            spec = {"backupTargetURL": url, "credentialSecret": release.read(f"{section}.backupTargetCredentialSecret")}
-            yield {"apiVersion": LONGHORN, "kind": "BackupTarget", "metadata": {"name": "default"}, "spec": spec}
+            yield _write_target(release.namespace, url, release.read(f"{section}.backupTargetCredentialSecret"))
             return
+
+
+def _declare_target(manifests: Sequence[Body]) -> Iterator[Body]:
+    """Yield the BackupTarget in Longhorn's ConfigMaps of defaults, or in the Settings that it had before 1.8."""
+    settings: Body = {}
+    namespace = ""
+    for manifest in manifests:
+        if own := _read_settings(manifest):
+            settings |= {name: value for name, value in own.items() if value}
+            namespace = string(dotted(manifest, "metadata.namespace"))
+    if url := string(settings.get("backup-target")):
+        yield _write_target(namespace, url, string(settings.get("backup-target-credential-secret")))
+
+
+def _read_settings(manifest: Body) -> Body:
+    """Return the settings of Longhorn that a manifest has, by name."""
+    kind = manifest.get("kind")
+    if kind not in ("Setting", "ConfigMap"):
+        return {}
+    name = string(dotted(manifest, "metadata.name"))
+    if kind == "Setting" and string(manifest.get("apiVersion")).startswith("longhorn.io/"):
+        return {name: manifest.get("value")}
+    if name in _DEFAULTS:
+        with suppress(YAMLError):
+            return mapping(bounded_yaml.load(string(mapping(manifest.get("data")).get(_DEFAULTS[name]))))
+    return {}
+
+
+def _write_target(namespace: str, url: str, secret: str) -> Body:
+    return {
+        "apiVersion": LONGHORN,
+        "kind": "BackupTarget",
+        "metadata": {"name": "default", "namespace": namespace},
+        "spec": {"backupTargetURL": url, "credentialSecret": secret},
+    }
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
@@ -371,6 +410,7 @@ INTEGRATION = Integration(
     },
     audit_fields=("longhorn_jobs", "longhorn_backup_targets"),
     list_stores=_list_stores,
+    declare_stores=_declare_target,
     list_backups=list_backups,
     declare_backups=declare_backups,
     list_disks=_list_disks,

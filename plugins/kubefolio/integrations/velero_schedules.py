@@ -84,6 +84,14 @@ def list_chart_locations(release: Release) -> Iterator[Body]:
             yield {"apiVersion": "velero.io/v1", "kind": "BackupStorageLocation", "metadata": metadata, "spec": spec}
 
 
+def list_chart_schedules(release: Release) -> Iterator[Body]:
+    """Yield the Schedules in the values of Velero's chart."""
+    for name, settings in mapping(release.values.get("schedules")).items():
+        if dotted(settings, "schedule") and dotted(settings, "disabled") is not True:
+            metadata = {"name": f"{release.full_name}-{name}", "namespace": release.namespace}
+            yield {"apiVersion": "velero.io/v1", "kind": "Schedule", "metadata": metadata, "spec": settings}
+
+
 def _name_chart_secret(release: Release) -> str:
     if release.read("credentials.useSecret") == "false":
         return ""

@@ -192,6 +192,45 @@ def test_flux_needs_its_key_and_its_login_although_git_has_both(tmp_path, is_liv
     assert "The key of SOPS: Secret flux-system/sops-age" in first_step(facts)
 
 
+@pytest.mark.parametrize("is_live", [True, False])
+def test_flux_needs_the_secrets_with_its_variables_unless_something_makes_them(tmp_path, is_live):
+    root = kustomization("flux-system")
+    root["spec"] |= {"path": "./cluster"}
+    apps = kustomization("apps")
+    sources = [
+        {"kind": "Secret", "name": "domains"},
+        {"kind": "Secret", "name": "sealed"},
+        {"kind": "Secret", "name": "extras", "optional": True},
+        {"kind": "ConfigMap", "name": "settings"},
+    ]
+    apps["spec"] |= {"path": "./apps", "postBuild": {"substituteFrom": sources}}
+    sealed = manifest("bitnami.com/v1alpha1", "SealedSecret", "flux-system/sealed")
+    if is_live:
+        inventory = {"entries": [{"id": "flux-system_apps_kustomize.toolkit.fluxcd.io_Kustomization"}]}
+        facts = read_objects([root | {"status": {"inventory": inventory}}, apps, sealed, *application("wiki/wiki")])
+    else:
+        for folder, objects in {"cluster": [root, apps, sealed], "apps": application("wiki/wiki")}.items():
+            (tmp_path / folder).mkdir()
+            (tmp_path / folder / "all.yaml").write_text(dump_documents(objects))
+        facts = read_repository(tmp_path)
+    assert by_hand(facts) == {"flux-system/domains"}
+    assert "flux-system/domains (for Flux's variables)" in first_step(facts)
+    assert b"domains" not in encode_snapshot(public(facts))
+
+
+def test_argo_cds_secrets_for_repositories_are_named_and_those_for_clusters_are_not(tmp_path):
+    def labelled(secret_type):
+        return {"labels": {"argocd.argoproj.io/secret-type": secret_type}}
+
+    template = {"template": {"metadata": labelled("repo-creds")}}
+    sealed = manifest("bitnami.com/v1alpha1", "SealedSecret", "argocd/forge-login", spec=template)
+    cluster = manifest("v1", "Secret", "argocd/cluster-10.0.0.1")
+    cluster["metadata"] |= labelled("cluster")
+    facts = read_repository(tmp_path, [*application("argocd/argocd"), sealed, cluster])
+    assert "Argo CD's Secrets for repositories: argocd/forge-login The key" in first_step(facts)
+    assert by_hand(facts) == set()
+
+
 def test_flux_operator_needs_its_pull_secret_and_its_default_key(tmp_path):
     patch = "- {op: add, path: /spec/template/spec/containers/0/args/-, value: --sops-age-secret=sops-age}"
     instance = {"sync": {"path": "apps", "pullSecret": "deploy-key"}, "kustomize": {"patches": [{"patch": patch}]}}

@@ -6,6 +6,9 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot
+from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.rendered import read_rendered
+from kubefolio.sources.gitops.files.repository import Build, UnrenderedChart
 from tests.model.backup_lives import Life, find_night
 from tests.model.backup_objects import CNPG, KOPIUR, k8up, volume
 from tests.model.manifests import deployment, thing
@@ -187,3 +190,69 @@ def test_a_row_says_since_when_the_runs_fail(tool):
     facts = read_objects(Life(tool, ["failed", "this", "failed", "good", "failed"]).list_objects())
     assert f"its runs have failed since {find_night(2):%-d %b}" in str(read_rows(facts, "volumes"))
     assert "failed since" not in str(public(facts, gaps="publish", **OPEN).reference)
+
+
+def defaults(name, text):
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": {"name": f"longhorn-{name}"},
+        "data": {f"{name}.yaml": text},
+    }
+
+
+def setting(name, value):
+    return {"apiVersion": "longhorn.io/v1beta2", "kind": "Setting", "metadata": {"name": name}, "value": value}
+
+
+TARGET = '"backup-target": "s3://attic@eu/"\nbackup-target-credential-secret: cloud\n'
+
+
+@pytest.mark.parametrize(
+    ("objects", "is_named"),
+    [
+        ([defaults("default-resource", TARGET), defaults("default-setting", "backup-target:")], True),
+        ([defaults("default-setting", TARGET)], True),
+        ([setting("backup-target", "s3://attic@eu/"), setting("backup-target-credential-secret", "cloud")], True),
+        ([defaults("default-resource", "backup-target: [")], False),
+        ([defaults("notes", TARGET)], False),
+    ],
+)
+def test_longhorns_settings_name_its_target(objects, is_named, tmp_path):
+    placed = [each | {"metadata": each["metadata"] | {"namespace": "docs"}} for each in objects]
+    facts = read_git(tmp_path, {"apps/wiki/all.yaml": [*wiki(), *placed]})
+    assert read_access(facts) == (["Longhorn: s3://attic@eu/ (Secret docs/cloud)"] if is_named else [])
+
+
+@pytest.mark.parametrize(
+    ("chart", "values", "field"),
+    [
+        ("longhorn", {"defaultBackupStore": {"backupTarget": "nfs://nas:/attic"}}, "longhorn_backup_targets"),
+        ("k8up", {"k8up": {"envVars": K8UP_VARIABLES}}, "k8up_schedules"),
+    ],
+)
+def test_a_chart_that_helm_rendered_keeps_the_store_in_its_values(chart, values, field):
+    build = Build(rendered=[UnrenderedChart(chart, values=values, release=chart)])
+    (owner,) = getattr(read_rendered(build, Place(chart, "ops")), field)
+    assert owner.namespace == "ops"
+    assert owner.store.address
+
+
+def test_a_schedule_in_veleros_values_has_a_row_with_the_default_location(tmp_path):
+    nightly = {"schedule": "0 3 * * *", "template": {"ttl": "240h"}}
+    values = {
+        "configuration": {"backupStorageLocation": [{"provider": "aws", "bucket": "attic"}]},
+        "schedules": {"nightly": nightly, "former": nightly | {"disabled": True}},
+    }
+    spec = {"chart": {"spec": {"chart": "velero"}}, "values": values}
+    release = thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "ops/velero", spec)
+    (row,) = read_rows(read_git(tmp_path, {"apps/tool/release.yaml": [release]}), "schedules")
+    assert all(part in row for part in ("velero-nightly", "in attic at aws", "Daily at 03:00", "10 days"))
+
+
+def test_veleros_password_is_only_needed_if_it_was_changed():
+    facts = read_objects(Life("Velero", ["good"]).list_objects())
+    lines = read_texts(render_pages(facts)["dependencies"], ".kf-rebuild__first p")
+    (line,) = (line for line in lines if "velero-repo-credentials" in line)
+    assert line.endswith("Velero encrypts volumes, if you changed its default: Secret velero/velero-repo-credentials")
+    assert "encrypts volumes" not in render_pages(public(facts, gaps="publish"), "public")["dependencies"]

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Store, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.values import Body
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.shared.charts import KnownChart
 from kubefolio.integrations.shared.common import Kind
@@ -64,6 +65,10 @@ class Integration:
     """Fields of FactSet that only the audit needs, so that a public site without it lacks them."""
     list_stores: Callable[[FactSet], Iterable[tuple[Reference, Store | None]]] = _no_evidence
     """Each object that says where its backups go, with that place. From Git alone, it gets `Rendered`'s fields."""
+    declare_stores: Callable[[Sequence[Body]], Iterable[Body]] | None = None
+    """The objects for `list_stores` that its controller makes from some of an application's manifests."""
+    default_password_secret: str = ""
+    """The Secret beside its stores that it encrypts volumes with, if it makes that with a default password."""
     list_backups: Callable[[FactSet], Iterable[BackupCopy | BackupDoubt]] = _no_evidence
     list_all_backups: Callable[[FactSet], Iterable[BackupCopy]] | None = None
     """Also yields earlier backups, if `list_backups` only has the latest."""

@@ -39,6 +39,8 @@ class KnownChart:
     """The manifests that stand for the whole release, if its values tell them."""
     list_backup_stores: Callable[[Release], Iterable[Body]] = _nothing
     """The objects that say where backups go, as it or its controller makes them from its values."""
+    list_backup_schedules: Callable[[Release], Iterable[Body]] = _nothing
+    """The schedules that it makes from its values."""
 
     list_proxy_classes: Callable[[Release], Iterable[DeclaredClass]] | None = None
     """The ingress classes and Gateways that it creates; None if its values have them at the usual paths."""

@@ -221,9 +221,8 @@ class Backups:
         if copies and all(map(_is_unscheduled, copies)):
             return copies[0] if self._is_old(copies[0]) else None
         for copy in {(copy.by, copy.crons): copy for copy in reversed(copies)}.values():
-            if any(
-                has_missed_runs(cron, copy.last + copy.jitter, self._now, copy.dialect) for cron in copy.crons or ()
-            ):
+            since = copy.last + copy.jitter
+            if any(has_missed_runs(cron, since, self._now, copy.dialect) for cron in copy.crons or ()):
                 return copy
         return None
 
@@ -312,6 +311,14 @@ def index_stores(facts: FactSet) -> dict[str, list[tuple[Reference, Store]]]:
             if store and (store.address or store.secrets):
                 by_tool[integration.name].append((owner, store))
     return by_tool
+
+
+def list_default_passwords(facts: FactSet) -> Iterator[tuple[str, Reference]]:
+    """Yield each tool with the Secret that it makes with a default password, which the owner may have changed."""
+    for integration in INTEGRATIONS:
+        if name := integration.default_password_secret:
+            for owner, _ in integration.list_stores(facts):
+                yield integration.name, Reference("Secret", owner.namespace, name)
 
 
 def _has_known_schedule(copy: BackupCopy) -> bool:

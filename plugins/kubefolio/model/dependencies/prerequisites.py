@@ -13,7 +13,7 @@ from kubefolio.model.dependencies.rebuild import list_roots
 from kubefolio.model.dependencies.secret_supply import FirstSecret, list_live_flux_secrets, list_supplies
 from kubefolio.model.ownership import Key, identify
 
-_OF_UNIT = ("decryption", "source")
+_OF_UNIT = ("decryption", "source", "variables")
 _GROUPS_OF_FOUNDATION = ("cilium.io", "projectcalico.org", "tigera.io", "argoproj.io", "fluxcd.io", "controlplane.io")
 """How the API groups end whose CRDs come with the software of the first stage."""
 

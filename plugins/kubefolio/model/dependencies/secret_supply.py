@@ -161,9 +161,18 @@ class Supply:
         yield from sorted(waits, key=lambda wait: wait[0] not in all_suppliers)
 
     @cached_property
+    def _named_in_git(self) -> list[StartSecret]:
+        return [secret for rendered in self._manifests for secret in rendered.start_secrets]
+
+    @property
+    def repository_secrets(self) -> list[FirstSecret]:
+        """The Secrets with which Git registers repositories. Argo CD may need one before it can read that in Git."""
+        return [_as_first(secret) for secret in self._named_in_git if secret.purpose == "repository"]
+
+    @cached_property
     def start_secrets(self) -> list[FirstSecret]:
         """The Secrets that Argo CD, Flux and the secret servers name."""
-        named = [secret for rendered in self._manifests for secret in rendered.start_secrets]
+        named = [secret for secret in self._named_in_git if secret.purpose != "repository"]
         named += [secret for _, secret in list_live_flux_secrets(self._facts)]
         return list(dict.fromkeys((*map(_as_first, named), *self._list_server_secrets())))
 
@@ -241,6 +250,8 @@ def list_live_flux_secrets(facts: FactSet) -> Iterator[tuple[Key, StartSecret]]:
         if unit.decryption_secret:
             secret = StartSecret(unit.namespace, unit.decryption_secret, "decryption")
             yield (unit.kind, unit.namespace, unit.name), secret
+        for name in unit.variable_secrets:
+            yield (unit.kind, unit.namespace, unit.name), StartSecret(unit.namespace, name, "variables")
     for source in seen(facts.flux_git_repositories, facts.flux_oci_repositories, facts.flux_helm_repositories):
         if source.secret:
             yield (source.kind, source.namespace, source.name), StartSecret(source.namespace, source.secret, "source")

@@ -1,5 +1,6 @@
 """What a rebuild needs before Git can do the rest. Only the private site names each thing."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import starmap
 
@@ -8,6 +9,7 @@ from markupsafe import Markup
 from kubefolio.core.language import mark, tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
+from kubefolio.model.data.backups import list_default_passwords
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.dependencies.prerequisites import list_by_hand, list_early_kinds
 from kubefolio.model.dependencies.rebuild import (
@@ -34,6 +36,7 @@ _SECRET_KEYS: dict[SecretKeeper, str] = {
 _PURPOSES = {
     "decryption": mark("for SOPS"),
     "source": mark("for a source of Flux"),
+    "variables": mark("for Flux's variables"),
     "server": mark("for a secret server"),
     "renderer": mark("for Argo CD"),
     "store": mark("for a secret store"),
@@ -60,11 +63,13 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
     if any(application.gitops or application.declared for application in world.application_pages):
         yield name(tr("Access to the Git repository"), _name_roots(world))
     if world.site.is_private:
+        yield from starmap(name, _list_repository_secrets(world))
         yield from starmap(name, _list_keys(world))
     elif world.site.shows_audit:  # these are protections
         yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
     for tools, stores in list_backup_access(world):
         yield name(tr("Access to the backups of {tools}", tools=tools), stores)
+    yield from starmap(name, _list_default_passwords(world))
     if by_hand := list_by_hand(world.facts) if world.site.is_private else []:
         names = (f"{_qualify(secret.key)} ({tr(_PURPOSES[secret.purpose])})" for secret in by_hand)
         yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), names)
@@ -96,6 +101,25 @@ def _list_keys(world: World) -> Iterator[tuple[str, list[str]]]:
         yield tr(_SECRET_KEYS["sops"]), keys
     if stores or "external-secrets" in keepers:
         yield tr(_SECRET_KEYS["external-secrets"]), stores
+
+
+def _list_repository_secrets(world: World) -> Iterator[tuple[str, list[str]]]:
+    """Yield a title with the Secrets that register repositories with Argo CD, if Git has any."""
+    names: list[str] = []
+    for supply in list_supplies(world.facts):
+        names += (_qualify(secret.key) for secret in supply.repository_secrets)
+    if names:
+        yield tr("Argo CD's Secrets for repositories"), names
+
+
+def _list_default_passwords(world: World) -> Iterator[tuple[str, list[str]]]:
+    """Yield a title for each backup tool that has a default password, with the Secrets that hold it."""
+    by_tool = defaultdict[str, list[str]](list)
+    for supply in list_supplies(world.facts):
+        for tool, secret in list_default_passwords(supply.scope.facts):
+            by_tool[tool].append(f"Secret {secret.namespace}/{secret.name}")
+    for tool, secrets in by_tool.items():
+        yield tr("The password with which {tool} encrypts volumes, if you changed its default", tool=tool), secrets
 
 
 def _describe_access(store: StoreAccess) -> str:

@@ -37,7 +37,11 @@ from kubefolio.sources.gitops.describe.mentions import (
 )
 from kubefolio.sources.gitops.describe.offers import list_offers
 from kubefolio.sources.gitops.describe.rendered import read_rendered
-from kubefolio.sources.gitops.describe.start_secrets import list_chart_secrets, list_flux_secrets
+from kubefolio.sources.gitops.describe.start_secrets import (
+    list_chart_secrets,
+    list_flux_secrets,
+    list_repository_secrets,
+)
 from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
@@ -91,7 +95,11 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     home = network.Place(obj.name, application.runs_in or application.namespace)
     referenced = take_assured(list_referenced(uses, delivery.list_visible(node.unit or obj)))
     copied = take_assured(list_copied(node.build, home, delivery.deployed))
-    start_secrets = (*list_flux_secrets(obj, delivery), *list_chart_secrets(node.build, home))
+    start_secrets = (
+        *list_flux_secrets(obj, delivery),
+        *list_chart_secrets(node.build, home),
+        *list_repository_secrets(node.build, home),
+    )
     return msgspec.structs.replace(
         application,
         details=tuple(msgspec.structs.replace(each, start_secrets=start_secrets) for each in application.details),

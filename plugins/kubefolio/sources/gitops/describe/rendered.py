@@ -15,16 +15,17 @@ from kubefolio.facts.security import SecretStore
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.values import mapping, mappings, text
 from kubefolio.facts.workloads import Workload
-from kubefolio.integrations import KINDS, Kind
+from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
-from kubefolio.integrations.shared.charts import Release
 from kubefolio.integrations.shared.manifest import parse_manifest
 from kubefolio.sources.gitops.describe import volumes
 from kubefolio.sources.gitops.describe.network import Place
 from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _KINDS = {(group, kind.name): kind for kind in KINDS if kind.field in OBJECT_FIELDS for group in kind.groups}
+_STORES_IN_SETTINGS = [tool.declare_stores for tool in INTEGRATIONS if tool.declare_stores]
 
 
 def read_rendered(build: Build, place: Place) -> Rendered:
@@ -33,9 +34,9 @@ def read_rendered(build: Build, place: Place) -> Rendered:
     facts = defaultdict[str, list[Any]](list)
     files = []
     autoscaled = _name_autoscaled(objects)
-    for obj in objects:
+    for obj in (*objects, *_list_chart_schedules(build, place)):
         # `argocd cluster add` names a Secret after the cluster's address, which must stay out of the facts.
-        if "argocd.argoproj.io/secret-type" in mapping(obj.metadata.get("labels")):
+        if SECRET_TYPE in mapping(obj.metadata.get("labels")):
             continue
         namespace = place.of(obj).namespace
         files.append((text(obj.kind), text(namespace), text(obj.name), text(obj.file)))
@@ -66,16 +67,28 @@ def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str
 
 
 def _list_backup_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
-    """Yield the backup stores that only the values of a chart have. Even a rendered chart may leave one to its pods."""
-    releases = [(chart.name, as_release(chart, chart.namespace or place.namespace)) for chart in build.unrendered]
-    for name in sorted({str(chart.name) for chart in build.charts} - {chart.name for chart in build.unrendered}):
-        releases += [(name, Release(mapping(values), place.namespace, "")) for values in build.values]
-    for name, release in releases:
-        for body in find_chart(name).list_backup_stores(release):
-            store = Obj(body, "", 0)
-            is_rendered = not release.full_name and any(obj.kind == store.kind for obj in build.objects)
-            if not is_rendered:
+    """Yield the backup stores that no manifest has, with their namespaces: those in a chart's values or in settings."""
+    written = {(obj.group, obj.kind) for obj in build.objects}
+    for chart in (*build.unrendered, *build.rendered):
+        release = as_release(chart, chart.namespace or place.namespace)
+        for body in find_chart(chart.name).list_backup_stores(release):
+            store = Obj(body, chart.file, 0)
+            # Even a rendered chart may leave the store to its pods.
+            if chart in build.unrendered or (store.group, store.kind) not in written:
                 yield store, store.namespace or release.namespace
+    manifests = [obj.body for obj in build.objects]
+    for declare_stores in _STORES_IN_SETTINGS:
+        for body in declare_stores(manifests):
+            store = Obj(body, "", 0)
+            yield store, place.of(store).namespace
+
+
+def _list_chart_schedules(build: Build, place: Place) -> Iterator[Obj]:
+    """Yield the backup schedules in the values of the charts that weren't rendered."""
+    for chart in build.unrendered:
+        release = as_release(chart, chart.namespace or place.namespace)
+        for body in find_chart(chart.name).list_backup_schedules(release):
+            yield Obj(body, chart.file, 0)
 
 
 def _name_autoscaled(objects: list[Obj]) -> set[str]:

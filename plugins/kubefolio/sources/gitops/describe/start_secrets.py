@@ -6,20 +6,24 @@ from msgspec.structs import replace
 
 from kubefolio.facts.details import StartSecret
 from kubefolio.facts.kinship import GENERAL_CHARTS
-from kubefolio.facts.values import dotted, mapping, string, text
+from kubefolio.facts.values import dotted, mapping, mappings, string, text
 from kubefolio.integrations.secret_servers import is_server_image, list_named_secrets
 from kubefolio.sources.gitops.describe.network import Place
 from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE, find_secret_metadata
 from kubefolio.sources.gitops.follow.delivery import Delivery
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 
 def list_flux_secrets(unit: Obj, delivery: Delivery) -> Iterator[StartSecret]:
-    """Yield the key with which a Kustomization decrypts, and the login for its source or a HelmRelease's."""
+    """Yield the key with which a Kustomization decrypts, its variables, and the login for its source or chart."""
     if unit.kind not in ("Kustomization", "HelmRelease"):
         return
     if key := text(dotted(unit.spec, "decryption.secretRef.name")):
         yield StartSecret(text(unit.namespace), key, "decryption")
+    for variables in mappings(dotted(unit.spec, "postBuild.substituteFrom")):
+        if variables.get("kind") == "Secret" and variables.get("optional") is not True:
+            yield StartSecret(text(unit.namespace), text(variables.get("name")), "variables")
     if login := text(unit.spec.get("pullSecret")):  # of a FluxInstance
         yield StartSecret(text(unit.namespace), login, "source")
     reference = unit.spec.get("sourceRef") or unit.spec.get("chartRef") or dotted(unit.spec, "chart.spec.sourceRef")
@@ -27,6 +31,15 @@ def list_flux_secrets(unit: Obj, delivery: Delivery) -> Iterator[StartSecret]:
     if source and (login := text(dotted(source.spec, "secretRef.name"))):
         namespace = string(dotted(reference, "namespace")) or unit.namespace or source.namespace
         yield StartSecret(text(namespace), login, "source")
+
+
+def list_repository_secrets(build: Build, place: Place) -> Iterator[StartSecret]:
+    """Yield the Secrets that register a repository with Argo CD. Whether they have credentials isn't read."""
+    for obj in build.objects:
+        metadata = find_secret_metadata(obj)
+        if mapping(metadata.get("labels")).get(SECRET_TYPE) in ("repository", "repo-creds"):
+            name = string(metadata.get("name")) or obj.name
+            yield StartSecret(text(place.of(obj).namespace), text(name), "repository")
 
 
 def list_chart_secrets(build: Build, place: Place) -> Iterator[StartSecret]:

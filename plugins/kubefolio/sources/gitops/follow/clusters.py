@@ -10,7 +10,7 @@ from kubefolio.sources.gitops.files.budget import spend_on_values
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.template_functions import merged, sanitize
 
-_SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label
+SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label
 _NAME_KEYS = ("akuity.io/argo-cd-cluster-name", "cluster-name", "cluster_name", "clusterName")
 _MORE_THAN_A_NAME = re.compile(r"(^|[-.])(clusters?|secret|argo|argocd|creds|credentials|config)($|[-.])")
 """Shows that a Secret's name, like `cluster-prod`, isn't the name of its cluster."""
@@ -64,8 +64,8 @@ OWN_CLUSTER = Cluster("in-cluster", "", {}, {}, is_named=False)
 def list_clusters(build: Build) -> Iterator[Cluster]:
     """Yield the clusters that rendered Secrets register with Argo CD, or `clusterCredentials` in Argo CD's chart."""
     for obj in build.objects:
-        metadata = _find_secret_metadata(obj)
-        is_cluster = mapping(metadata.get("labels")).get(_SECRET_TYPE) == "cluster"
+        metadata = find_secret_metadata(obj)
+        is_cluster = mapping(metadata.get("labels")).get(SECRET_TYPE) == "cluster"
         if is_cluster and "{{" not in str(metadata):  # External Secrets fills templates in from the values
             yield _read_cluster(string(metadata.get("name")) or obj.name, obj.namespace, metadata)
     for chart in build.unrendered:
@@ -76,7 +76,7 @@ def list_clusters(build: Build) -> Iterator[Cluster]:
                 yield _read_cluster(name, chart.namespace, entry)._replace(name=name, is_named=True)
 
 
-def _find_secret_metadata(obj: Obj) -> Body:
+def find_secret_metadata(obj: Obj) -> Body:
     """Return the metadata of the Secret that an object is or creates."""
     if obj.kind == "SealedSecret":
         return mapping(dotted(obj.spec, "template.metadata"))
@@ -89,7 +89,7 @@ def _find_secret_metadata(obj: Obj) -> Body:
 
 def _read_cluster(secret: str, namespace: str, metadata: Body) -> Cluster:
     labels: Body = {key: string(value) for key, value in mapping(metadata.get("labels")).items()}
-    labels[_SECRET_TYPE] = "cluster"
+    labels[SECRET_TYPE] = "cluster"
     annotations: Body = {key: string(value) for key, value in mapping(metadata.get("annotations")).items()}
     stated = next(filter(None, map((annotations | labels).get, _NAME_KEYS)), "")
     is_named = bool(stated) or secret == "in-cluster" or not _MORE_THAN_A_NAME.search(secret)  # noqa: S105 - a name
