@@ -146,6 +146,36 @@ def test_a_backup_whose_schedule_is_unread_is_never_plainly_verified(tool, reaso
     assert read_texts(pages["applications"], ".kf-app__remark") == (["Its backup may be late"] if nights else [])
 
 
+@pytest.mark.parametrize(
+    ("tool", "kind", "switch"),
+    [
+        ("Velero", "Schedule", {"paused": True}),
+        ("VolSync", "ReplicationSource", {"paused": True}),
+        ("CloudNativePG", "ScheduledBackup", {"suspend": True}),
+        ("kopiur", "SnapshotPolicy", {"suspend": True}),
+        ("kopiur", "SnapshotSchedule", {"schedule": {"cron": "H 3 * * *", "suspend": True}}),
+    ],
+)
+def test_a_paused_backup_is_not_plainly_verified_unless_another_tool_runs(tool, kind, switch):
+    objects = list_objects(tool)
+    find_kind(objects, kind)["spec"] |= switch
+    facts = read_objects(objects)
+    for edition, shown in {"private": facts, "public": public(facts, gaps="publish")}.items():
+        assert find_backups(shown).answer(shown.volume_claims.known[0]).is_paused, edition
+    pages = render_pages(facts)
+    assert f"Volumes are backed up {tool} Partly verified" in read_text(pages["checks"])
+    assert "1 with a paused schedule" in read_text(pages["checks"])
+    assert read_texts(pages["applications"], ".kf-app__remark") == []
+    running = [each for each in list_objects("K8up") if each["apiVersion"] == "k8up.io/v1"]
+    assert not find_answer([*objects, *running]).is_paused
+
+
+@pytest.mark.parametrize("tool", FORMS)
+def test_a_schedule_that_has_not_run_yet_is_set_up_but_not_verified(tool):
+    pages = render_pages(read_objects(Life(tool, []).list_objects()))
+    assert "Volumes are backed up Not verified" in read_text(pages["checks"])
+
+
 @pytest.mark.parametrize("tool", TOOLS)
 def test_a_public_snapshot_keeps_the_schedule(tool):
     facts = read_objects(Life(tool, ["skipped"] * 4 + ["good"]).list_objects())

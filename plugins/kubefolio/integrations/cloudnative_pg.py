@@ -194,6 +194,7 @@ INTEGRATION = Integration(
     list_stores=backups.list_stores,
     list_backups=backups.list_backups,
     list_backup_runs=backups.list_backup_runs,
+    list_backup_schedules=backups.list_backup_schedules,
     declare_backups=backups.declare_backups,
     list_traits=backups.list_traits,
     charts=(KnownChart(name="cluster", list_objects=_list_chart_objects, list_backup_stores=_list_chart_stores),),

@@ -26,7 +26,7 @@ from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
-from kubefolio.facts.storage import Database, VolumeClaim
+from kubefolio.facts.storage import Database, DatabaseBackup, VolumeClaim
 from kubefolio.facts.workloads import Owner
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, label, moment, parse_moment
 from kubefolio.integrations.shared.cron import Dialect
@@ -40,7 +40,7 @@ from kubefolio.integrations.shared.destinations import (
     read_store,
 )
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Manifest, Reference
-from kubefolio.integrations.shared.schedules import select_crons
+from kubefolio.integrations.shared.schedules import are_all_paused, select_crons
 
 TOOL = "CloudNativePG"
 DIALECT = Dialect(has_seconds=True, has_zone_prefix=False)
@@ -426,8 +426,9 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         # An older kubefolio didn't record these kinds. That only matters if the Cluster is set up for backups.
         if gap and (database.archives or gap.cause != "not-recorded"):
             yield BackupDoubt(gap, claim.namespace, claim.name)
-        snapshot_crons = _list_crons(facts, database, of_snapshots=True)
-        archive_crons = _list_crons(facts, database, of_snapshots=False)
+        snapshot_schedules = _list_own_schedules(facts, database, of_snapshots=True)
+        archive_schedules = _list_own_schedules(facts, database, of_snapshots=False)
+        are_schedules_known = not facts.database_backups.gap(database.namespace)
         first_point = history.find_first_point(database)
         for attempt in history.of(database):
             if not attempt.destination:  # it failed
@@ -439,6 +440,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             destination = locate_snapshot(drivers.get(claim.volume, "")) if is_snapshot else attempt.destination
             # Point-in-time recovery needs both the backup and the WAL that followed it.
             is_kept_with_wal = destination == history.locate_archive(database) and not attempt.is_in_former_folder
+            schedules = snapshot_schedules if is_snapshot else archive_schedules
+            crons = select_crons((each.cron, each.suspended) for each in schedules)
             copy = BackupCopy(
                 by=f"{TOOL} {database.name}",
                 last=attempt.at,
@@ -452,7 +455,8 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 name=attempt.shown_by.name if attempt.shown_by.kind == "Backup" else "",
                 store=attempt.store,
                 is_snapshot=is_snapshot,
-                crons=snapshot_crons if is_snapshot else archive_crons,
+                crons=crons if are_schedules_known else None,
+                is_paused=are_all_paused(each.suspended for each in schedules),
                 recoverable_since=first_point if is_kept_with_wal else None,
                 dialect=DIALECT,
             )
@@ -461,13 +465,16 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             yield BackupDoubt(_OLDER, claim.namespace, claim.name, copy) if predates_cluster else copy
 
 
-def _list_crons(facts: FactSet, database: Database, *, of_snapshots: bool) -> tuple[str, ...] | None:
-    if facts.database_backups.gap(database.namespace):
-        return None
+def _list_own_schedules(facts: FactSet, database: Database, *, of_snapshots: bool) -> list[DatabaseBackup]:
     schedules = (each for each in seen(facts.database_backups) if each.namespace == database.namespace)
     own = (each for each in schedules if each.database == database.name)
-    alike = (each for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots)
-    return select_crons((each.cron, each.suspended) for each in alike)
+    return [each for each in own if not each.method or (each.method == "volumeSnapshot") == of_snapshots]
+
+
+def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:
+    """Yield the ScheduledBackups, whether or not they ever ran."""
+    for schedule in seen(facts.database_backups):
+        yield Reference.to("ScheduledBackup", schedule)
 
 
 def _find_archive_start(database: Database) -> datetime | None:

@@ -19,7 +19,7 @@ from kubefolio.integrations.shared.cron import Dialect, parse_go_duration
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
-from kubefolio.integrations.shared.schedules import Schedule, keep_counts, select_crons
+from kubefolio.integrations.shared.schedules import Schedule, are_all_paused, keep_counts, select_crons
 
 GROUP = "kopiur.home-operations.com"
 UNRESOLVED = Missing("kopiur doesn't say which volumes its selector found", "not-reported")
@@ -183,6 +183,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 crons=crons if crons or not facts.kopiur_schedules.gap(policy.namespace) else None,
                 dialect=_DIALECT,
                 jitter=timedelta(seconds=jitter_s),
+                is_paused=policy.suspended or are_all_paused(each.suspended for each in schedules[policy]),
             )
 
 

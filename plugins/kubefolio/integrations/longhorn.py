@@ -174,6 +174,13 @@ def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
         )
 
 
+def _list_backup_jobs(facts: FactSet) -> Iterator[Reference]:
+    """Yield the RecurringJobs that make backups, whether or not they ever ran."""
+    for job in seen(facts.longhorn_jobs):
+        if job.task in COPIES:
+            yield Reference.to("RecurringJob", job)
+
+
 def _read_retention(count: int | None, policy: str | None, age: str | None) -> Retention:
     if policy == "age-based":
         return keep_for(age)
@@ -412,6 +419,7 @@ INTEGRATION = Integration(
     list_stores=_list_stores,
     declare_stores=_declare_target,
     list_backups=list_backups,
+    list_backup_schedules=_list_backup_jobs,
     declare_backups=declare_backups,
     list_disks=_list_disks,
     list_traits=list_traits,

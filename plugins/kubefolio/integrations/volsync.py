@@ -45,6 +45,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 name=source.snapshot,
                 store=source.store,
                 crons=(source.cron,) if source.cron else unscheduled,
+                is_paused=source.paused is True,
             )
 
 

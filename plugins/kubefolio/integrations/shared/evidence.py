@@ -69,6 +69,8 @@ class BackupCopy:
     """Of `crons`."""
     jitter: timedelta = timedelta()
     """How much later than `crons` say a run may start."""
+    is_paused: bool = False
+    """Whether it has schedules, and none of them runs."""
 
 
 @frozen

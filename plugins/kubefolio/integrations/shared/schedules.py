@@ -47,6 +47,11 @@ def select_crons(schedules: Iterable[tuple[str, bool]]) -> tuple[str, ...]:
     return tuple(running or [cron for cron, _ in given])
 
 
+def are_all_paused(pauses: Iterable[bool]) -> bool:
+    """Return whether a backup has schedules, and all are paused."""
+    return set(pauses) == {True}
+
+
 def keep_for(age: str | None) -> Retention:
     """Return the retention for a duration. Zero leaves it to the tool's default, which isn't known."""
     return (("age", Text(age)),) if age and age.strip("0hms") else ()

@@ -28,6 +28,7 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.cron import parse_cron
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
+from kubefolio.integrations.shared.schedules import are_all_paused
 from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 
@@ -69,6 +70,11 @@ class BackupAnswer:
     def unreachable(self) -> BackupCopy | None:
         """Return a copy that its tool can't reach now."""
         return next((copy for copy in self.copies if copy.is_unreachable), None)
+
+    @property
+    def is_paused(self) -> bool:
+        """Return whether it has schedules, and all are paused, so that no newer copy will come."""
+        return are_all_paused(copy.is_paused for copy in self.copies if copy.crons or copy.is_paused)
 
     @property
     def has_copy_of_failure(self) -> bool:

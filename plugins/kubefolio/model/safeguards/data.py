@@ -74,9 +74,9 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
     is_in_trouble = any(volume.archiving_fails_since or volume.answer.is_in_trouble for volume in volumes)
     if coverage.state == "works" and is_in_trouble:
         return replace(coverage, state="partly")
-    untimed = sum(bool(volume.answer.untimed) for volume in volumes)
-    if coverage.state == "works" and untimed:
-        return replace(coverage, state="partly", outdated=untimed)
+    outdated = sum(bool(volume.answer.untimed) or volume.answer.is_paused for volume in volumes)
+    if coverage.state == "works" and outdated:
+        return replace(coverage, state="partly", outdated=outdated)
     return coverage
 
 
