@@ -137,7 +137,8 @@ def test_a_date_in_the_past_hides_nothing_once_the_clock_is_right():
         ("restores", ["backups.longhorn.io"], "absent"),
         ("restores", ["restores.velero.io"], "not-recorded"),
         ("restores", ["backups.longhorn.io", "name-t2zdzzz", "volumes.longhorn.io"], "not-recorded"),
-        ("restores", ["name-t2zdzzz", "backups.longhorn.io", "volumes.longhorn.io"], "absent"),
+        ("restores", ["name-t2zdzzz", "backups.longhorn.io", "volumes.longhorn.io"], "not-recorded"),  # it has Backups
+        ("k8up_snapshots", ["name-t2zdzzz", "backups.longhorn.io", "volumes.longhorn.io"], "absent"),
         ("grpc_routes", [], "absent"),
         ("openshift_routes", [], "absent"),
         ("ingresses", [], "not-recorded"),
@@ -146,7 +147,7 @@ def test_a_date_in_the_past_hides_nothing_once_the_clock_is_right():
 )
 def test_a_new_kind_is_absent_only_if_the_crds_show_that(kind, definitions, cause):
     document = json.loads(SNAPSHOTS["1.0.0"].read_bytes())
-    del document[kind]
+    document.pop(kind, None)
     document["custom_resource_definitions"]["value"] = [{"name": name} for name in definitions]
     assert getattr(decode_snapshot(json.dumps(document).encode()), kind).value.cause == cause
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import msgspec
 import pytest
-from hypothesis import given, settings
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from kubefolio.core.errors import SnapshotError
@@ -40,7 +40,7 @@ def test_same_facts_give_the_same_bytes(name: str) -> None:
 
 
 @pytest.mark.parametrize("field", FIELDS)
-@settings(max_examples=6, deadline=None)
+@settings(max_examples=6, deadline=None, suppress_health_check=[HealthCheck.data_too_large])
 @given(data=st.data())
 @pytest.mark.nightly
 def test_snapshot_round_trips_any_facts(field: str, data: st.DataObject) -> None:

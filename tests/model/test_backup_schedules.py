@@ -4,6 +4,7 @@ The hours are the longest time for three runs. They were measured with robfig/cr
 robfig/cron 1.2.0, and for kopiur's own forms with croniter or cronsim. They leave out summer time.
 """
 
+import json
 from datetime import timedelta
 
 import pytest
@@ -181,6 +182,17 @@ def test_a_public_snapshot_keeps_the_schedule(tool):
     facts = read_objects(Life(tool, ["skipped"] * 4 + ["good"]).list_objects())
     published = decode_snapshot(encode_snapshot(public(facts, gaps="publish")), "snapshot.json")
     assert find_backups(published).answer(published.volume_claims.known[0]).overdue.crons
+
+
+def test_an_older_public_snapshot_with_aliases_for_kopiurs_crds_does_not_deny_its_schedules():
+    facts = public(read_objects(list_objects("kopiur")), gaps="publish")
+    document = json.loads(encode_snapshot(facts))
+    del document["kopiur_schedules"]
+    aliased = {"group": "name-669n8sc", "kind": "name-v55mwsm", "name": "name-8wc4m85", "versions": ["v1alpha1"]}
+    named = {"group": "example.org", "kind": "Order", "name": "orders.example.org", "versions": ["v1"]}
+    document["custom_resource_definitions"]["value"] = [aliased, named]
+    older = decode_snapshot(json.dumps(document).encode(), "snapshot.json")
+    assert find_backups(older).answer(older.volume_claims.known[0]).untimed
 
 
 @pytest.mark.parametrize("part", ["spec", "status"])

@@ -197,7 +197,10 @@ def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
     """Yield each Schedule, a Snapshot for each repository that no Schedule names, and the operator's own Secrets."""
     named = set()
     for schedule in seen(facts.k8up_schedules):
-        yield Reference.to("Schedule", schedule), schedule.store
+        if schedule.name:
+            yield Reference.to("Schedule", schedule), schedule.store
+        else:  # it stands for the chart's values
+            yield Reference("Operator", schedule.namespace, "K8up"), schedule.store
         if schedule.store and schedule.store.address:
             named.add(schedule.namespace)
     others = {each.store: each for each in seen(facts.k8up_snapshots) if each.namespace not in named}
@@ -209,14 +212,14 @@ def _list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
 
 
 def _list_chart_backend(release: Release) -> Iterator[Body]:
-    """Yield the backend in the operator's variables, as that of a Schedule without tasks."""
+    """Yield the backend in the operator's variables, as that of a Schedule without name or tasks."""
     variables = {string(each.get("name")): each for each in mappings(dotted(release.values, "k8up.envVars"))}
     settings = {name: each for name, each in variables.items() if name.startswith("BACKUP_GLOBAL")}
     s3 = {key: dotted(settings, f"BACKUP_GLOBALS3{key.upper()}.value") for key in ("endpoint", "bucket")}
     secrets = [{"secretRef": dotted(each, "valueFrom.secretKeyRef")} for each in settings.values()]
     if settings:
         spec = {"backend": {"s3": s3, "envFrom": secrets}}
-        yield {"apiVersion": "k8up.io/v1", "kind": "Schedule", "metadata": {"name": "defaults"}, "spec": spec}
+        yield {"apiVersion": "k8up.io/v1", "kind": "Schedule", "metadata": {"name": ""}, "spec": spec}
 
 
 def _refer_to_schedules(facts: FactSet) -> Iterator[Reference]:

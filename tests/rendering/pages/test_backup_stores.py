@@ -256,3 +256,10 @@ def test_veleros_password_is_only_needed_if_it_was_changed():
     (line,) = (line for line in lines if "velero-repo-credentials" in line)
     assert line.endswith("Velero encrypts volumes, if you changed its default: Secret velero/velero-repo-credentials")
     assert "encrypts volumes" not in render_pages(public(facts, gaps="publish"), "public")["dependencies"]
+
+
+def test_the_secret_in_k8ups_values_is_the_operators(tmp_path):
+    spec = {"chart": {"spec": {"chart": "k8up"}}, "values": {"k8up": {"envVars": K8UP_VARIABLES}}}
+    release = thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "ops/k8up", spec)
+    (row,) = read_rows(read_git(tmp_path, {"apps/tool/release.yaml": [release]}), "secrets")
+    assert "Operator K8up, for backups" in row

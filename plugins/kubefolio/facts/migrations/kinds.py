@@ -46,7 +46,18 @@ def _may_have_served(facts: FactSet, group: str, resource: str) -> bool:
         return True
     names = [definition.name for definition in definitions]
     wanted = f"{resource}.{group}"
-    return wanted in names or _has_alias_in_place_of(wanted, names)
+    if wanted in names or _has_alias_in_place_of(wanted, names):
+        return True
+    # Later snapshots sort the aliases themselves. A group with objects, but without a CRD by name, is among those.
+    is_group_named = any(name.endswith(f".{group}") for name in names)
+    return not is_group_named and any(map(_ALIAS.search, names)) and _has_objects_of(facts, group)
+
+
+def _has_objects_of(facts: FactSet, group: str) -> bool:
+    """Return whether the snapshot has an object of any kind in an API group."""
+    from kubefolio.integrations import KINDS  # noqa: PLC0415  # it's built on this package
+
+    return any(seen(getattr(facts, kind.field)) for kind in KINDS if group in kind.groups)
 
 
 def _has_alias_in_place_of(wanted: str, names: Sequence[str]) -> bool:
