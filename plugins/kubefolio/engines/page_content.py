@@ -26,7 +26,7 @@ _ADDED_TITLE = re.compile(r'\A<h1(?: id="__skip")?>.*?</h1>', re.DOTALL)
 """For a page without a heading. One that Markdown makes has an ID of its own."""
 _UNQUOTED = re.compile(r"<meta (?:charset|name|content|http-equiv)=\w")
 """Shows that a minifier has taken the quotes from attributes."""
-_TAG = re.compile(r"""<[a-z][\w-]*\s(?:[^>"']+|"[^"]*"|'[^']*')*+>""")
+_TAG = re.compile(r"""<[a-z][\w-]*\s(?>(?:[^>"']+|"[^"]*"|'[^']*')*)>""")
 _VALUE = re.compile(r"""="[^"]*"|='[^']*'|=([^\s>]+)""")
 
 

@@ -43,7 +43,7 @@ _TEXTS |= {
     "\n\n- ": "\n- ",
     "|\n\n|": "|\n|",
 }
-_DECODED = re.compile(r"((?:<[^>]*>|&#?|[^<&\[\]*_`~\\#>]+)*+)(.?)")
+_DECODED = re.compile(r"((?>(?:<[^>]*>|&#?|[^<&\[\]*_`~\\#>]+)*))(.?)")
 """HTML up to the next character of its text that Markdown would act on. We encode those, but minifiers decode them."""
 _MAP_PARTS = re.compile(r'(.*?<article class="kf-wide"[^>]*>)(.*?)(</article>.*)', re.DOTALL)
 _CODE_OR_ENTITY = re.compile(r"(?<!`)(`++).*?(?<!`)\1(?!`)|(?P<entity>&(?:#\d+|e[nm]sp|lt|gt|amp);)", re.DOTALL)

@@ -10,7 +10,7 @@ from functools import partial
 from urllib.parse import quote, unquote, urlsplit
 
 _INDEX = "index.html"
-_ATTRIBUTES = r"""(?:[^>"']+|"[^"]*"|'[^']*')*+"""
+_ATTRIBUTES = r"""(?>(?:[^>"']+|"[^"]*"|'[^']*')*)"""
 _ELEMENT = re.compile(
     r"<(?:!--.*?-->|textarea\b.*?</textarea"
     rf"|(?P<script>script\b{_ATTRIBUTES}>)(?P<code>.*?)(?=</script)"
