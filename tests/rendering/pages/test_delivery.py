@@ -102,7 +102,8 @@ def test_cluster_without_argo_cd_and_flux_says_how_its_applications_were_install
 
 def test_without_a_cluster_nothing_is_compared() -> None:
     text = show(msgspec.structs.replace(FactSet(), **{name: getattr(EXAMPLE, name) for name in GITOPS}))
-    assert "Git declares 35 applications" in text
+    assert "Git declares 34 applications" in text
+    assert "of 34 are." in text
     assert "No cluster is connected to compare it with." in text
     assert "Recent changes" in text
 

@@ -170,11 +170,13 @@ def _explain_order(world: World, applications: Sequence[Application]) -> Note:
             "Progressive syncs are on, so it follows the steps of its ApplicationSets and ignores sync waves."
         )
         return Note(sentence("Argo CD has an order of its own."), text)
+    # The waves also have the folders that run nothing, which no other count of applications includes.
+    running = [application for application in applications if not application.runs_nothing]
     text = counted(
         "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} is.",
         "It ignores sync waves between applications that an ApplicationSet generates, and {count} of {whole} are.",
-        len(generators),
-        whole=len(applications),
+        sum(bool(_name_generator(application)) for application in running),
+        whole=len(running),
     )
     if world.site.is_private:
         text += " " + sentence("Progressive syncs can enforce an order.")
