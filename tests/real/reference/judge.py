@@ -61,7 +61,7 @@ class Judge:
         if not name:
             return None
         if len(self.find("Deployment DaemonSet Pod", name=name)) > 1:
-            return f"{name} at {namespace_of(item)}-{name}"
+            return f"{name} ({namespace_of(item)}) at {namespace_of(item)}-{name}"
         return f"{name} at {name}"
 
     def _workloads(self):

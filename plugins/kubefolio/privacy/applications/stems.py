@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Callable
 
 from kubefolio.facts.factset import FactSet
-from kubefolio.model.grouping.short_names import find_stems, index_affixes, is_whole_stem
+from kubefolio.model.grouping.short_names import find_stems, index_affixes
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.applications.belongings import list_applications
 from kubefolio.privacy.names import Names, list_key_runs
@@ -19,14 +19,13 @@ def list_stems(facts: FactSet) -> dict[str, str]:
 
 
 def find_public_stems(facts: FactSet, names: Names, show: Callable[[str], str]) -> dict[str, str]:
-    """Return the stems of published names, and those of undecided ones that say enough and need no approval."""
+    """Return the stems of published names, and of undecided ones if the stem alone would need no approval."""
     candidates = list_stems(facts)
-    every = list(list_applications([facts])) if candidates else []
-    whole = {each.name for each in every if is_whole_stem(candidates.get(each.name, each.name), each)}
+    every = list_applications([facts]) if candidates else ()
     listed = {each.name for each in every if not names.hides(each.namespace, each.name, *each.former_names)}
     stems = {}
     for name, stem in candidates.items():
-        needs_no_approval = name in whole and names.is_common_name(stem) and not _is_alias_chosen(name, names, show)
+        needs_no_approval = names.is_common_name(stem) and not _is_alias_chosen(name, names, show)
         is_published = not ALIAS.search(show(name))
         if name in listed and show(stem) == stem and (needs_no_approval or is_published):
             stems[name] = stem

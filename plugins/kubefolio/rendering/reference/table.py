@@ -94,7 +94,8 @@ class HtmlTable:
             link = relative(self._page, self._lists.pages[application])
             links.append(f'<a href="{link}">{encode(application.short_name)}</a>')
         html = _fold(links, _MAX_APPLICATIONS)
-        repeats_name = [application.short_name for application in applications] == [row.namespace]
+        labels = [(application.plain_name, application.qualifier) for application in applications]
+        repeats_name = len(labels) == 1 and row.namespace in labels[0]
         if self._has_small_print and row.namespace and not repeats_name:
             namespace = tr("namespace {name}", name=self._lists.site.labels.of_namespace(row.namespace))
             return f"{html} <small>{encode(namespace)}</small>"
