@@ -41,7 +41,7 @@ def list_short_names(facts):
 @pytest.mark.parametrize("template", ["zorbix-{{app}}", "{{ app }}.zorbix", "my-zorbix-{{app}}-app"])
 def test_a_fixed_word_is_neither_shown_nor_published(template, tmp_path):
     facts = read_set(tmp_path, build_set(template))
-    assert list_short_names(facts) == list(NAMES)
+    assert list_short_names(facts) == ["gitea", "plex"]
     saved = encode_snapshot(public(facts))
     assert b"zorbix" not in saved
     assert b"quillon" not in saved
@@ -56,6 +56,17 @@ def test_a_fixed_word_stays_if_it_may_name_the_product(tmp_path):
     application_set["spec"]["template"]["spec"]["destination"]["namespace"] = "ballot"
     own = {"apps/quillon/app.yaml": deployment("ballot/quillon", "ballot/quillon:1.0")}
     assert list_short_names(read_set(tmp_path, application_set, **own)) == ["gitea", "plex"]
+
+
+def test_a_name_that_only_has_an_alias_for_its_template_needs_no_approval(tmp_path):
+    application_set = build_set("zorbix-{{app}}", {"list": {"elements": [{"app": "plex-metrics"}]}})
+    application_set["spec"]["template"]["spec"]["destination"]["namespace"] = "web"
+    facts = read_set(
+        tmp_path, application_set, **{"apps/plex-metrics/app.yaml": deployment("web/plex-metrics", "nginx:1.0")}
+    )
+    assert [each.short_name for each in applications(facts)] == ["zorbix-plex-metrics"]
+    assert [each.short_name for each in applications(public(facts))] == ["plex-metrics"]
+    assert "zorbix-plex-metrics" not in redactor(facts).names.list_undecided()
 
 
 @pytest.mark.parametrize("choice", ["alias", "hide"])

@@ -1,13 +1,14 @@
 """What pages call an application, and what else the owner may: `jellyfin` for `attic-media-jellyfin`.
 
 Pages only use a short name if it names known software. So `ballot-portal` stays whole, although `portal` is accepted
-in links and options. A template's fixed words also go if the rest is the application's namespace: `lab-quiz` in `quiz`.
+in links and options. If a template's fixed words have an alias, the rest is all that a public page can show.
 
 The names of an application's places are taken off both ends of its name. Its places are its cluster, its namespace,
 and its groups: the project, the object that generates it, and the folders above its own. The fixed words of an
 ApplicationSet's name template go too. Clusters rarely state their name, so a word that begins or ends most names
 counts as one too.
 
+Owners have written these names into their files, so the rules that find them must go on finding them all.
 The rest has to identify the application:
 
 - It contains the name of the application's own folder, software, chart, image or workload. So `home-assistant` in
@@ -74,18 +75,13 @@ def add_short_names(
             continue
         unique = [name for name in names if name not in ambiguous]
         shortest = next(iter(unique), "")
-        shown = next((name for name in unique if _stands_alone(name, application, stems)), "")
+        shown = next((name for name in unique if _may_show(name, application)), "")
         yield replace(application, shortened=shown, abbreviations=names, shortest=shortest)
 
 
-def is_whole_stem(stem: str, application: Application) -> bool:
-    """Return whether what a template is given names a product: known software, or what has a namespace of that name."""
-    return stem == application.namespace or find_known(stem) is not None
-
-
-def _stands_alone(name: str, application: Application, stems: Mapping[str, str]) -> bool:
-    """Return whether a short name says what an application is, as `jellyfin` and `loki-stack` do."""
-    if find_known(name) or (name == stems.get(application.name) and is_whole_stem(name, application)):
+def _may_show(name: str, application: Application) -> bool:
+    """Return whether a short name says what an application is, as `loki-stack` does, or more than its alias."""
+    if find_known(name) or ALIASED.search(application.name):
         return True
     runs = application.software
     if runs is None or isinstance(runs, UnlistedSoftware):  # it may be named after an image like `ballot/portal`
