@@ -22,7 +22,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Series
 from kubefolio.facts.reference import Row
 from kubefolio.facts.storage import LonghornReplica, LonghornVolume, StorageClass, Volume, VolumeClaim
-from kubefolio.model.applications import Application, list_units
+from kubefolio.model.applications import Application, list_apart, list_units
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
@@ -44,7 +44,7 @@ class HiddenApplications:
         self._conceal_names = conceal_names
         self._names = names
         self._aliases = aliases
-        known = attempt(lambda: list_units(public))
+        known = attempt(lambda: list_units(public) + _list_hidden_steps(public))
         every = () if isinstance(known, Missing) else known
         self._are_unknown = isinstance(known, Missing)
         self._hidden = [each for each in every if each.is_hidden]
@@ -181,6 +181,11 @@ class HiddenApplications:
         tag = parsed.tag and f":{self._conceal(parsed.tag)}"
         digest = parsed.digest and f"@{self._conceal(parsed.digest)}"
         return f"{self._conceal(parsed.repository)}{tag}{digest}"
+
+
+def _list_hidden_steps(public: FactSet) -> tuple[Application, ...]:
+    """Return the hidden Flux Kustomizations that run nothing. They have no page, but they may have routes."""
+    return tuple(unit for unit in list_apart(public) if unit.is_hidden and not unit.has_page)
 
 
 def _unname_tunnel(way: Way) -> Way:

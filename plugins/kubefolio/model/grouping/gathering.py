@@ -10,6 +10,7 @@ from msgspec.structs import astuple, replace
 
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.delivery import GitopsApplication
+from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import permitted
 from kubefolio.facts.grouping.corrections import list_split_parts
@@ -17,7 +18,7 @@ from kubefolio.facts.grouping.members import Bond, Group, MemberKey
 from kubefolio.facts.grouping.rules import group_unmarked, split_off
 from kubefolio.facts.kinship import list_runs
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, known, seen
-from kubefolio.facts.network import Service
+from kubefolio.facts.network import Route, Service
 from kubefolio.facts.workloads import Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.running import PodOwner
@@ -26,12 +27,14 @@ from kubefolio.model.declared import Declared, index_declared
 from kubefolio.model.draft import Deployer, Draft
 from kubefolio.model.grouping.group_record import GroupRecord
 from kubefolio.model.grouping.idle_claims import list_idle_claims
+from kubefolio.model.grouping.idle_units import find_hidden_folders
 from kubefolio.model.grouping.members import Members, describe_application
 from kubefolio.model.grouping.units import Units
 from kubefolio.model.images import list_running_images
 from kubefolio.model.makers import find_operator
 from kubefolio.model.ownership import Key, Register, key_of, resolve
 from kubefolio.model.selection import index_pods, index_selected, index_selected_owners, selects
+from kubefolio.model.status.health import is_missing_workload
 from kubefolio.model.system_namespaces import PLATFORM, is_of_platform
 
 __all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "gather", "index_pods", "outline", "selects"]
@@ -52,13 +55,21 @@ def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared], *, with
     grouping = _start(facts, declared)
     drafts = []
     for draft in grouping.collect():
-        draft.has_page = not draft.is_step
+        draft.has_page = not draft.is_step or _has_lost_workload(draft, facts)
         if draft.has_page or (with_steps and not draft.is_divided):
             draft.images = list_running_images(draft, facts)
             drafts.append(draft)
     if grouping.has_controller:
         return [draft for draft in drafts if not draft.is_leftover]
     return drafts
+
+
+def _has_lost_workload(draft: Draft, facts: FactSet) -> bool:
+    """Return whether a Kustomization has applied a workload that's gone. It's then an application that fails."""
+    unit = draft.gitops
+    if unit is None or draft.is_divided or not unit.is_local:
+        return False
+    return any(is_missing_workload(child, facts) for child in unit.objects)
 
 
 class Outline(NamedTuple):
@@ -385,6 +396,7 @@ class _Grouping:
     def _add_routes(self, by_service: Mapping[tuple[str, str], Draft]) -> None:
         """Add each route to the applications behind its backends, else to the application that deploys the route."""
         traefiks = {draft for draft in self.list_drafts() for workload in draft.workloads if workload.runs("traefik")}
+        hidden_folders = find_hidden_folders(self.list_drafts(), self._facts)
         for route in seen(*(getattr(self._facts, name) for name in ROUTE_FIELDS)):
             reached = set()
             for backend in route.backends:
@@ -397,5 +409,18 @@ class _Grouping:
                 reached.add(owner)
             if not reached and any(way.is_rejected for way in route.ways) and (namesake := self._find_namesake(route)):
                 reached.add(namesake)
+            folder = self._find_by_marks(route.kind, route) if hidden_folders else None
+            if folder and folder in hidden_folders:  # it keeps the route, or a published page would show its hosts
+                for draft in reached:
+                    _add_ways(draft, route)
+                reached = {folder}
             for draft in reached:
                 draft.routes.append(route)
+
+
+def _add_ways(draft: Draft, route: Route) -> None:
+    """Let an application be as exposed as a route makes it, without giving it the route."""
+    own = {Backend(service.namespace, service.name) for service in draft.services}
+    for way in route.ways:
+        if not own.isdisjoint(way.backends) or own.isdisjoint(route.backends):
+            draft.ways.append(way)

@@ -22,6 +22,7 @@ from msgspec.structs import astuple
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.idle import UnitName, is_setting
+from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Route
 from kubefolio.facts.rendered import Rendered
@@ -48,7 +49,9 @@ def name_unit(draft: Draft) -> UnitName:
 def mark_idle_units(drafts: Sequence[Draft], facts: FactSet) -> None:
     """Set `runs_nothing` and `serves` of each draft."""
     if facts.edition == "public":
-        _recall(drafts, facts)
+        for draft, served in _recall(drafts, facts):
+            draft.runs_nothing = True
+            draft.serves = served
         return
     for draft in drafts:
         draft.runs_nothing = _runs_nothing(draft)
@@ -58,15 +61,21 @@ def mark_idle_units(drafts: Sequence[Draft], facts: FactSet) -> None:
             draft.serves = users.find_served(draft)
 
 
-def _recall(drafts: Sequence[Draft], facts: FactSet) -> None:
+def find_hidden_folders(drafts: Sequence[Draft], facts: FactSet) -> set[Draft]:
+    """Return the units that run nothing and that the public edition hides."""
+    idle = (draft for draft, _ in _recall(drafts, facts))
+    return {draft for draft in idle if has_hidden_alias(f"{draft.namespace}/{draft.name}")}
+
+
+def _recall(drafts: Sequence[Draft], facts: FactSet) -> Iterator[tuple[Draft, Draft | None]]:
+    """Yield each unit that public facts record as running nothing, with the application that it serves."""
     if not facts.idle_units:
         return
     by_name = {name_unit(draft): draft for draft in drafts}
     for recorded in facts.idle_units:
         *names, served = astuple(recorded)
         if draft := by_name.get(UnitName(*names)):
-            draft.runs_nothing = True
-            draft.serves = by_name.get(served)
+            yield draft, by_name.get(served)
 
 
 def _runs_nothing(draft: Draft) -> bool:
@@ -85,8 +94,10 @@ def _lists_all_objects(unit: GitopsApplication) -> bool:
     """Return whether a controller's list of objects can stand in for Git. It may lack the hooks of a chart."""
     if unit.images or any(source.chart for source in unit.sources):
         return False
-    is_empty = unit.kind == "Application" and unit.sync == "Synced"  # so Argo CD has rendered its source
-    return bool(unit.objects) or is_empty
+    if unit.kind != "Application":
+        return bool(unit.objects)
+    # If Argo CD can't render the source, its status is Unknown, and it only lists what's left in the cluster.
+    return unit.sync == "Synced" or (unit.sync == "OutOfSync" and bool(unit.objects))
 
 
 class _Users:
