@@ -6,6 +6,8 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.claims import check_claims
+from kubefolio.claims.ledger import Claim, Ledger, Place
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
@@ -211,6 +213,48 @@ def test_a_failure_is_counted_once_whether_its_unit_joins_or_not(secret, health)
         assert [each.health for each in applications(edition)] == [health]
         measured = measure_all(edition)
         assert [measured[f"applications.{name}"].value for name in ("total", "degraded", "out_of_sync")] == [1, 1, 1]
+
+
+@pytest.mark.parametrize(
+    "pair", ["healthy/applications.active", "healthy/applications.total", "synced/applications.total"]
+)
+@pytest.mark.parametrize("health", ["Degraded", "Missing"])
+def test_a_claim_about_all_applications_is_missed_while_a_folder_fails(pair, health):
+    spare = fail(synced("spare", [sealed("other/unused")]))
+    spare[0]["status"]["health"]["status"] = health
+    facts = read_objects([*synced("pantry", pantry()), *spare])
+    claim = Claim("all", "All is well", Place("a.md", 1), f"applications.{pair}", "all")
+    for edition in (facts, public(facts, software="publish", names=Choice(others="publish", hide=("spare",)))):
+        (verdict,) = check_claims(Ledger((claim,)), measure_all(edition))
+        assert (verdict.outcome, verdict.taken.text) == ("fails", "1 of 2 (with 1 folder that runs nothing)")
+
+
+@pytest.mark.parametrize("engine", ["argocd", "flux"])
+def test_an_application_whose_deployment_was_deleted_still_counts(engine):
+    unit, _deployment, service = deliver(engine, "pantry", pantry())
+    if engine == "argocd":
+        unit["status"]["resources"][0]["status"] = "OutOfSync"
+    facts = read_objects([unit, service, *program("web/wiki", "acme/wiki:1")])
+    for edition in (facts, public(facts, **PUBLISHED)):
+        assert {each.name: each.health for each in applications(edition)}["pantry"] == "Missing"
+
+
+def test_what_argo_cd_could_not_render_counts_as_running():
+    unit, *objects = synced("pantry", [sealed("web/login")])
+    unit["status"]["sync"]["status"] = "Unknown"
+    assert outline(read_objects([unit, *objects])) == ({"pantry": []}, [])
+
+
+def test_a_published_application_shows_nothing_of_a_hidden_folder_s_route(deploy):
+    facts = deploy(pantry=pantry(), cellar=[route("web/backdoor", trapdoor="pantry")])
+    names = Choice(others="publish", hide=("cellar",))
+    saved = encode_snapshot(public(facts, software="publish", names=names, domains=Choice(publish=("example.org",))))
+    (listed,) = applications(decode_snapshot(saved))
+    assert listed.routes == ()
+    assert b"trapdoor" not in saved
+    assert b"backdoor" not in saved
+    if listed.gitops:  # the cluster's verdict on its exposure stays true
+        assert len(listed.ways) == len(applications(facts)[0].ways)
 
 
 def test_the_name_of_a_joined_unit_means_its_application():

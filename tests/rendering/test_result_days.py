@@ -143,6 +143,14 @@ def test_each_day_of_all_is_judged_by_its_own_total(earlier, today, summary, mis
     assert bool(days.misses) == bool(misses)
 
 
+def test_a_day_on_which_a_folder_failed_stays_missed():
+    well = {"applications.healthy": 7, "applications.total": 7, "applications.degraded": 0}
+    yesterday = State(NOON - timedelta(days=1), measures=well | {"applications.degraded": 1})
+    claim = Claim("a", "A", Place("a.md", 1), "applications.healthy/applications.total", "all")
+    (verdict,) = check_claims(Ledger((claim,)), {name: count(name, value) for name, value in well.items()})
+    assert read_days(verdict, [yesterday]).misses.startswith("met now, but missed on 1 of the 2 days")
+
+
 @pytest.mark.parametrize(("part", "total"), [("7 7 -inf inf", "8 8 -inf inf"), ("0 7 0 7", "0 8 0 8")])
 def test_a_build_without_a_total_does_not_hide_a_miss_of_the_same_day(part, total):
     yesterday = NOON - timedelta(days=1)

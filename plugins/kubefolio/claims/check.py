@@ -15,6 +15,7 @@ from kubefolio.claims.totals import (
     NOT_ITS_TOTAL,
     add_total,
     check_amounts,
+    cover_failures,
     explain_no_total,
     explain_undecidable,
     explain_wrong_total,
@@ -29,7 +30,7 @@ from kubefolio.measures import Measurement
 from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
 from kubefolio.measures.coverage import COVERED, find_least
-from kubefolio.measures.part_and_total import split_total
+from kubefolio.measures.part_and_total import name_failures, split_total
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
 OUTCOMES: tuple[Outcome, ...] = ("fails", "cannot-tell", "holds", "stated")
@@ -163,6 +164,9 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
     total = _find_total(claim, measured)
     if total and claim.shown_names == claim.names:
         taken = add_total(claim, taken, total)
+    failures = measured.get(name_failures(taken.measure)) if claim.expects_all else None
+    if failures and not failures.measure.is_owners:
+        taken = cover_failures(taken, failures)
     if claim.expects_all and taken.total:
         claim = replace(claim, expect=f">= {_spell_total(taken.total)}")
     if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss

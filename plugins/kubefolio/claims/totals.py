@@ -10,7 +10,7 @@ from msgspec import structs
 from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim
 from kubefolio.claims.targets import BARE_NUMBER
-from kubefolio.core.language import Message
+from kubefolio.core.language import Message, trn
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measure, Measurement
 from kubefolio.measures.base import Bounds
@@ -101,6 +101,19 @@ def add_total(claim: Claim, part: Measurement, total: Measurement) -> Measuremen
         return replace(part, total=total, origins=origins, doubt=part.doubt or total.doubt)
     reason = total.value if isinstance(total.value, Missing) else total.gap or _INEXACT
     return Measurement(part.measure, reason, origins)
+
+
+def cover_failures(part: Measurement, failures: Measurement) -> Measurement:
+    """Return a part whose total has room for all that fails, so a failing folder keeps it from being `all`."""
+    total = part.total
+    if not (total and isinstance(total.value, int) and isinstance(part.value, int) and isinstance(failures.value, int)):
+        return part
+    folders = part.value + failures.value - total.value
+    if folders <= 0:
+        return part
+    words = trn("(with {count} folder that runs nothing)", "(with {count} folders that run nothing)", folders)
+    whole = replace(total, value=total.value + folders)
+    return replace(part, total=whole, qualifier=f"{part.qualifier} {words}".strip())
 
 
 def _as_ceiling(part: Measurement, ceiling: float) -> Measurement:

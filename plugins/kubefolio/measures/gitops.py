@@ -33,16 +33,18 @@ OBJECT_RULE = (
 
 BY_CONTROLLER = ("synced", "out_of_sync", "automated")
 """Only Argo CD and Flux tell these."""
-_OF_FAILURES = ("degraded", "out_of_sync")
-"""These also count the units that run nothing, whose failures would otherwise be in no number."""
+_Test = Callable[[Application], bool]
 
 
-def _applications(suffix: str, title: str, definition: str, holds: Callable[[Application], bool]) -> Measure:
-    """Return a measure that counts applications; Git alone only tells their total."""
+def _applications(suffix: str, title: str, definition: str, holds: _Test, *, counts_apart: bool = False) -> Measure:
+    """Return a measure that counts applications; Git alone only tells their total.
+
+    A count of failures also `counts_apart`: the units that run nothing, which would otherwise be in no number.
+    """
 
     def count(facts: FactSet) -> Value | Windowed:
         everything = applications(facts)
-        if suffix in _OF_FAILURES:
+        if counts_apart:
             everything += tuple(filter(holds, list_apart(facts)))
         is_seen = any(application.gitops or application.workloads for application in everything)
         if suffix != "total" and not is_seen and isinstance(facts.deployments.value, Missing):
@@ -58,6 +60,11 @@ def _applications(suffix: str, title: str, definition: str, holds: Callable[[App
         return sum(map(holds, everything))
 
     return Measure(f"applications.{suffix}", title, definition, count, adds_up=True)
+
+
+def _is_degraded(application: Application) -> bool:
+    """Return whether it's Degraded. A missing application shows in the totals, but a missing folder wouldn't."""
+    return application.health == "Degraded" or (application.runs_nothing and application.health == "Missing")
 
 
 def _bound_health(suffix: str, count: int, unchecked: int) -> Windowed:
@@ -140,7 +147,8 @@ MEASURES = (
         "Applications degraded",
         "Applications with failing or missing pods, a failed update or job, or a failure in Argo CD or Flux. "
         "A folder that runs nothing counts if it fails.",
-        lambda application: application.health == "Degraded",
+        _is_degraded,
+        counts_apart=True,
     ),
     Measure(
         "applications.internet",
@@ -163,6 +171,7 @@ MEASURES = (
         "Applications that differ from Git, as compared by Argo CD or Flux, or by the versions that run. A folder "
         "that runs nothing counts if it differs.",
         lambda application: application.sync == "OutOfSync",
+        counts_apart=True,
     ),
     _applications(
         "automated",

@@ -49,6 +49,8 @@ _TOTALS = {
 """A part → the totals that include all that it counts, with the usual one first."""
 _NODES = ("nodes.total", "nodes.ready", "nodes.workers", "nodes.control_plane")
 """Also totals of one application's running pods, because a DaemonSet has one on each node."""
+_FAILURES = {"applications.healthy": "applications.degraded", "applications.synced": "applications.out_of_sync"}
+"""A part → the count of what fails instead. That includes folders that run nothing, which no total has."""
 _SHARES = {"gitops.owned": "gitops.share"}
 """A part whose total isn't a measure → its share of that total."""
 
@@ -103,6 +105,14 @@ def name_with_total(part_name: str) -> str:
     if part.id not in _TOTALS or part.application:  # no total is measured for one application
         return ""
     return f"{part_name}/{_TOTALS[part.id][0]}"
+
+
+def name_failures(part: Measure) -> str:
+    """Return the measure that must be zero before a part can be all of its total; empty if it has none."""
+    name = parse_measure_name(part.id)
+    if part.is_owners or name.application or name.id not in _FAILURES:
+        return ""
+    return str(name._replace(id=_FAILURES[name.id]))
 
 
 def list_pairs(name: str) -> list[str]:

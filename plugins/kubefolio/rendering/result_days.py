@@ -23,7 +23,7 @@ from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range
 from kubefolio.facts.past.history import State
 from kubefolio.measures.base import Bounds, ListDays, Measure, Measurement, format_value
 from kubefolio.measures.days import find_range
-from kubefolio.measures.part_and_total import split_total
+from kubefolio.measures.part_and_total import name_failures, split_total
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.sparkline import EDGE, HEIGHT
 
@@ -76,9 +76,22 @@ def _read_days_of_all(verdict: Verdict, part: Measurement, first_day: int, past:
     total = part.total or Measurement(replace(part.measure, id=total_name), Missing(NO_DATA), ())
     parts = _list_ranges(part, first_day, past)
     totals = _list_ranges(total, first_day, past)
+    if failures_name := name_failures(part.measure):
+        recorded = Measurement(replace(part.measure, id=failures_name), Missing(NO_DATA), ())
+        for day, failures in _list_ranges(recorded, first_day, past).items():
+            totals[day] = _cover_failures(totals[day], parts[day], failures)
     shares = {day: _divide(seen, totals.get(day, DayRange())) for day, seen in parts.items()}
     as_share = replace(part, measure=replace(part.measure, unit="ratio"), list_days=None)
     return _chart_days(replace(verdict, claim=replace(verdict.claim, expect="== 100 %")), as_share, shares)
+
+
+def _cover_failures(total: DayRange, part: DayRange, failures: DayRange) -> DayRange:
+    """Return a day's total with the folders that failed on it, as `claims.totals.cover_failures` does for today."""
+    if not (_has_value(total) and _has_value(part) and failures.most > 0):
+        return total
+    least = max(total.least, part.least + failures.least)
+    most = max(total.most, part.most + failures.most)
+    return DayRange(least, most, total.low + least - total.least, total.high + most - total.most)
 
 
 def _divide(part: DayRange, total: DayRange) -> DayRange:

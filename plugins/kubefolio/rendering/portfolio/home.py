@@ -162,9 +162,10 @@ def _find_list(world: World, taken: Measurement, missed: int) -> str:
     if id_ == "nodes.ready":
         return f"{world.root}{ARCHITECTURE}"
     active = [application for application in world.conditions if not is_switched_off(application)]
+    compared = (*world.conditions, *world.apart)
     listed = {
-        "applications.healthy": sum(application.health != "Healthy" for application in active),
-        "applications.synced": sum(application.sync not in ("", "Synced") for application in world.conditions),
+        "applications.healthy": sum(application.health != "Healthy" for application in (*active, *world.apart)),
+        "applications.synced": sum(application.sync not in ("", "Synced") for application in compared),
     }
     return f"{world.root}{APPLICATIONS}" if listed.get(id_, 0) >= missed else ""
 
@@ -250,7 +251,7 @@ def _running(world: World, application: Application, words: str) -> Running:
     state = world.conditions[application].state
     name = application.short_name
     if application.software and application.software.name:
-        name = application.software.name
+        name = application.qualify(application.software.name)
     return Running(words or application.short_name, name, state if state.is_trouble else None, icon=application.icon)
 
 
