@@ -193,13 +193,16 @@ def test_a_later_way_in_is_not_known_and_is_marked_as_new(later, tunnels, is_git
 
 
 @pytest.mark.parametrize(
-    "lines", [[""], ["q"], ["1", "q"], ["1"], ["1", "1", ""], ["yes", "0", "9", "3-1", "1 x", ""], []]
+    "lines", [[""], ["q"], ["1", "q"], ["1"], ["1", "1", ""], ["yes", "0", "9", "3-1", "1 x", ""], ["1 9 ok"], ["ok 1"], []]
 )
 def test_nothing_is_saved_without_a_confirmation(lines):
     assert type_lines(cluster(TUNNEL, ingress(address=HOME)), *lines)[0].exposure is None
 
 
-@pytest.mark.parametrize(("lines", "zone"), [(["ok"], "network"), (["1", ""], "internet"), (["1-2", "OK"], "internet")])
+@pytest.mark.parametrize(
+    ("lines", "zone"),
+    [(["ok"], "network"), (["1", ""], "internet"), (["1-2", "OK"], "internet"), (["1, ok"], "internet")],
+)
 def test_enter_confirms_a_change_and_ok_any_list(lines, zone):
     assert shop(type_lines(cluster(TUNNEL, ingress(address=HOME)), *lines)[0]).zone == zone
 

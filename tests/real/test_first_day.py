@@ -17,7 +17,7 @@ from tests.real.servers.process import wait_until
 from tests.scaffold.join.existing import copy_existing_site
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
-MAX_COMMANDS, MAX_ANSWERS = 5, 9
+MAX_COMMANDS, MAX_ANSWERS = 5, 8
 SILENCE_S = 240
 README = (ROOT / "README.md").read_text("utf-8")
 PROMPT = r"ended with (\d+)\$ $"
@@ -25,7 +25,7 @@ ANSWERS = {
     r"Read from +$": ["../home.json\n"],
     r"Your name +$": ["Ann Example\n"],
     r"Your role +$": ["Platform engineer\n"],
-    r"Internet +$": ["1\n", "\n"],
+    r"Internet +$": ["1 ok\n"],
     r"Address +$": ["ann.example.org\n"],
     r"(Run it now|stack to \S+)\? \[Y/n\]: $": ["\n"],
     r"repository too\? \[y/N\]: $": ["\n"],
@@ -151,7 +151,7 @@ def copy_site(folder, configs, files):
     ],
     ids=["new", "mkdocs with plugins", "zensical"],
 )
-def test_five_commands_and_nine_answers_lead_to_a_public_site(configs, files, installs, home, tmp_path):
+def test_five_commands_and_eight_answers_lead_to_a_public_site(configs, files, installs, home, tmp_path):
     if configs:
         copy_site(tmp_path, configs, files)
     write_deployed_cluster(tmp_path / "home.json", "https://git.example.com/ann/lab.git")

@@ -13,7 +13,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.model.reach.ways_in import WayIn, list_open_gateways, list_possible_targets, list_ways_in, state_ticks
 from kubefolio.model.zones import survey_of
 
-_IF_UNTICKED = "Once you confirm, the rest counts as private."
+_IF_UNTICKED = "The rest then counts as private."
 _FORWARDED = "If your router forwards a port, tick the gateway: whoever reaches that port can request all its hosts."
 
 

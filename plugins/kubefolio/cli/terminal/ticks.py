@@ -15,6 +15,7 @@ _NUMBERS = re.compile(r"(?P<first>[0-9]{1,6})(-(?P<last>[0-9]{1,6}))?")
 _MAX_LINES = 1_000
 """Of input. A pipe may never end, as from `yes`."""
 _INDENT = "      "
+_HOW_TO = "Type numbers to tick or untick, and ok to confirm, as in: 1 3-5 ok"
 
 
 class Checklist(Protocol):
@@ -38,22 +39,26 @@ def ask_ticks(checklist: Checklist, read_line: Callable[[], str], *, above: Iter
     _say([*above, *checklist.draw()])
     for _ in range(_MAX_LINES):
         has_changed = checklist.ticked != at_first
-        keys = "To confirm the list as it is, type ok. Enter skips it."
-        if has_changed:
-            keys = "Enter confirms. q skips, and saves nothing."
-        _say([f"Type numbers to tick or untick, as in 1 3-5. {if_unticked}", keys], end="\n")
+        keys = "Enter confirms too. q skips, and saves nothing." if has_changed else "Enter alone skips the list."
+        _say([_HOW_TO, f"{if_unticked} {keys}"], end="\n")
         try:
             words = read_line().replace(",", " ").lower().split()
         except EOFError:
             return False
-        if words == ["ok"] or (has_changed and not words):
-            return True
-        if words in ([], ["q"]):
+        if not words:
+            return has_changed
+        if words == ["q"]:
             return False
+        confirms = words[-1] == "ok"
+        changes = words[:-1] if confirms else words
         try:
-            _say(checklist.change(words))
+            if changes:
+                _say(checklist.change(changes))
         except ValueError as error:
             _say(["", str(error)])
+            continue
+        if confirms:
+            return True
     return False
 
 
@@ -63,7 +68,7 @@ def read_numbers(words: Iterable[str], total: int) -> list[int]:
     for word in words:
         numbers = _NUMBERS.fullmatch(word)
         if numbers is None:
-            raise ValueError(f"{word[:40]} isn't a number. Type the numbers of rows, ok to confirm, or q to skip")
+            raise ValueError(f"{word[:40]} isn't a number. Type the numbers of rows, then ok to confirm, or q to skip")
         first = int(numbers["first"])
         last = int(numbers["last"] or first)
         if not 1 <= first <= last <= total:
