@@ -7,7 +7,7 @@ from random import Random
 import pytest
 
 from kubefolio.core.version_ranges import parse_range
-from kubefolio.core.versions import find_direction, parse_semver
+from kubefolio.core.versions import find_direction, parse_semver, shorten_version
 from tests.real.servers import helm
 
 SIGNS = ("", "=", "!=", ">", "<", ">=", "=>", "<=", "=<", "~", "~>", "^")
@@ -110,3 +110,11 @@ def test_a_later_tag_is_an_upgrade(tags):
 )
 def test_tags_without_an_order_only_change(tags):
     assert find_direction(*tags.split()) == "changed"
+
+
+@pytest.mark.parametrize(
+    ("version", "release"),
+    [("v1.30.4", "1.30"), ("0.9.1", "0.9"), ("10.0.1", "10.0"), ("v0.0.31", ""), ("0.0.0-a", "")],
+)
+def test_a_version_is_only_shortened_to_a_release_that_exists(version, release):
+    assert shorten_version(version) == release

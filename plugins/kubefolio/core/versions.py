@@ -18,7 +18,7 @@ _STAGES = {"a": "alpha", "b": "beta", "dev": "0", "snapshot": "0", "nightly": "0
 _HASH = re.compile(r"@?sha256:\w+|\bg?(?=\d*[a-f])[0-9a-f]{7,}\b|(?<![\w.])\d{7}(?![\w.])|\bname-\w{7}\b")
 """A digest, a commit, or the alias that stands for one on a public site."""
 _DIGITS = re.compile(r"\d+", re.ASCII)
-_RELEASE = re.compile(r"v?(\d{1,6}\.\d{1,6})(?!\d)", re.ASCII)
+_RELEASE = re.compile(r"v?(?!0\.0(?!\d))(\d{1,6}\.\d{1,6})(?!\d)", re.ASCII)
 _MAX_CHARACTERS = 256
 
 
@@ -92,7 +92,10 @@ def find_direction(before: str, after: str) -> Direction:
 
 
 def shorten_version(*versions: str) -> str:
-    """Return the release that all versions belong to, like `1.30`; nothing if they differ, or one has no number."""
+    """Return the release that all versions belong to, like `1.30`; nothing if they differ, or one has none.
+
+    0.0.31 has none: there was no release 0.0.
+    """
     releases = {match[1] if (match := _RELEASE.match(version)) else "" for version in versions}
     return releases.pop() if len(releases) == 1 else ""
 

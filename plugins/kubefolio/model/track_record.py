@@ -130,7 +130,7 @@ def list_bars(record: TrackRecord) -> Iterator[Bar]:
 
 
 def _clear_zeros(sighting: Sighting) -> Sighting:
-    """Return a sighting without the version 0.0, which is all that's left of 0.0.31 or of a placeholder."""
+    """Return a sighting without the version 0.0, which older histories have for 0.0.31 or a placeholder."""
     version, chart_version = ("" if text == "0.0" else text for text in (sighting.version, sighting.chart_version))
     return replace(sighting, version=version, chart_version=chart_version)
 
