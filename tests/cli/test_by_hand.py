@@ -40,6 +40,18 @@ FILES = DEPLOYED | {
     "archive/plex/all.yaml": workload("plex"),
 }
 FLUX = {"cluster/apps.yaml": kustomization("apps", "./apps"), "apps/notes/release.yaml": release("notes")}
+BY_CLUSTER = """\
+apiVersion: argoproj.io/v1alpha1
+kind: ApplicationSet
+metadata: {name: addons, namespace: argocd}
+spec:
+  generators: [{clusters: {selector: {matchLabels: {addons: "true"}}}}]
+  template:
+    metadata: {name: "metallb-{{name}}"}
+    spec:
+      source: {repoURL: "https://charts.example.org", chart: metallb, targetRevision: 1.0.0}
+      destination: {server: "{{server}}", namespace: metallb}
+"""
 QUESTION = "Which do you apply by hand"
 SKIPS = [""] * 5
 
@@ -120,10 +132,23 @@ def test_only_the_owner_is_told_what_is_left_out():
 
     run("build")
     assert page(".").count("no cluster is connected") == 1
+    assert page(".").count("At least 2 applications") == 1
     assert "at least 2 applications" in page("applications")
     assert "Not read: what's deployed with helmfile." in page("data")
-    assert not any("Not read" in page(address) for address in (".", "applications", "architecture"))
+    assert not any(
+        "Not read" in page(address) for address in (".", "applications", "architecture", "delivery", "metrics")
+    )
     assert not any("bootstrap/vault" in file.read_text("utf-8") for file in Path("site").rglob("*.html"))
+
+
+@pytest.mark.slow
+def test_visitors_are_sent_to_the_reason_if_git_tells_no_application():
+    write(Path("../fleet"), {"argocd/addons.yaml": BY_CLUSTER})
+    run("init", ".", "--team", "--name", "Lab", "--from", "../fleet")
+    run("build")
+    assert "About this data says why." in page("delivery")
+    assert "Not read" not in page("delivery")
+    assert "Not read: what ApplicationSets deploy" in page("data")
 
 
 def test_public_facts_name_no_such_folder_even_if_all_names_are_published():

@@ -5,6 +5,7 @@ import re
 _OF_CHECKS = re.compile(r' data-checked-on="(\d+)">')
 _OF_DIAGRAM = re.compile(r' ?<span data-read-on="(\d+)">.*?</span>')
 _FROM_GIT = re.compile(r' ?<span data-from-git="(diagram|map)">.*?</span>')
+_GIT_COUNT = re.compile(r"<span data-git-count>.*?</span> ?")
 
 
 def drop_repeated_dates(html: str) -> str:
@@ -20,9 +21,18 @@ def drop_repeated_dates(html: str) -> str:
 
 
 def drop_repeated_source(html: str) -> str:
-    """Return a page that only says once that it's from Git. A diagram is preferred, since phones may hide the map."""
+    """Return a page that only says once that it's from Git, and how many applications Git has.
+
+    The sentence stays with a diagram, since phones may hide the map. The count stays in the map's heading.
+    """
     sentences = list(_FROM_GIT.finditer(html))
     if not sentences[1:]:
         return html
     kept = min(sentences, key=lambda sentence: sentence[1] == "map")
-    return _FROM_GIT.sub(lambda sentence: sentence[0] if sentence.start() == kept.start() else "", html)
+    html = _keep_only(kept, _FROM_GIT, html)
+    has_map = any(sentence[1] == "map" for sentence in sentences)
+    return _keep_only(None if has_map else _GIT_COUNT.search(html), _GIT_COUNT, html)
+
+
+def _keep_only(kept: re.Match[str] | None, pattern: re.Pattern[str], html: str) -> str:
+    return pattern.sub(lambda match: match[0] if kept and match.start() == kept.start() else "", html)

@@ -17,7 +17,7 @@ from kubefolio.facts.repository import Repository
 from kubefolio.measures import Measurement
 from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
-from kubefolio.rendering.components.links import APPLICATIONS, DELIVERY, DEPENDENCIES, relative
+from kubefolio.rendering.components.links import APPLICATIONS, DATA, DELIVERY, DEPENDENCIES, relative
 from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.delivery.changes import (
@@ -110,14 +110,20 @@ def _build_view(world: World) -> DeliveryView:
 def _summarise(world: World, *, has_git: bool) -> Note:
     """Return a heading with the number of applications that match Git, and what they were compared with."""
     if isinstance(world.applications, Missing):
-        reason = tr_known(world.applications.missing)
-        return Note(tr("Applications weren't read"), sentence("Not read: {reason}.", reason=reason))
+        return Note(tr("Applications weren't read"), _explain_unread(world, world.applications))
     repository = next(iter(seen(world.facts.repository)), None)
     if not world.has_cluster:
         return _summarise_declared(world, repository)
     if not has_git and not any(application.manifests for application in world.conditions):
         return _summarise_without_git(world)
     return _summarise_comparison(world, repository)
+
+
+def _explain_unread(world: World, gap: Missing) -> Markup:
+    """Return why there's no list of applications. What Git didn't tell is for the owner, and for "About this data"."""
+    if world.is_partly_read and not world.site.is_private and world.site.places.has(DATA):
+        return sentence('<a href="{link}">About this data</a> says why.', link=relative(DELIVERY, DATA))
+    return sentence("Not read: {reason}.", reason=tr_known(gap.missing))
 
 
 def _summarise_declared(world: World, repository: Repository | None) -> Note:

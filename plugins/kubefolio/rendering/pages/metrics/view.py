@@ -38,6 +38,7 @@ class _MetricsView:
     source: Source
     no_charts: Missing | None
     """Why the totals aren't from Prometheus, if one is configured."""
+    has_cluster: bool
     no_pods: Missing | None
     totals: Mapping[Resource, Total | None]
     long_view: LongView | None
@@ -83,6 +84,7 @@ def build_pages(world: World) -> tuple[Page, ...]:
         checked_at=min(observation_times(facts, _NEEDS), default=None),
         source=source,
         no_charts=_explain_no_charts(world) if has_prometheus and source != "Prometheus" else None,
+        has_cluster=world.has_cluster,
         no_pods=facts.pods.gap(),
         totals=totals if any(totals.values()) else {},
         long_view=draw_long_view(world, totals),
