@@ -193,7 +193,8 @@ def test_a_later_way_in_is_not_known_and_is_marked_as_new(later, tunnels, is_git
 
 
 @pytest.mark.parametrize(
-    "lines", [[""], ["q"], ["1", "q"], ["1"], ["1", "1", ""], ["yes", "0", "9", "3-1", "1 x", ""], ["1 9 ok"], ["ok 1"], []]
+    "lines",
+    [[""], ["q"], ["1", "q"], ["1"], ["1", "1", ""], ["yes", "0", "9", "3-1", "1 x", ""], ["1 9 ok"], ["ok 1"], []],
 )
 def test_nothing_is_saved_without_a_confirmation(lines):
     assert type_lines(cluster(TUNNEL, ingress(address=HOME)), *lines)[0].exposure is None

@@ -23,7 +23,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from tests.cli.test_exposure import BLOG, HIDDEN
 from tests.forking import forked
 from tests.model.manifests import thing
-from tests.model.reach import HOST, cluster, ingress
+from tests.model.reach import HOME, HOST, cluster, ingress
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -162,6 +162,23 @@ def test_a_later_run_shows_the_saved_ticks_and_saves_the_new_ones(site):
     run("init", answers=["3", ""])
     assert "3 [x] IngressClass traefik" in run("init", answers=["1 3", ""]).partition("Internet  ")[0]
     assert load_settings(CONFIG).exposure == StatedExposure(("class/nginx",), ("class/traefik",), others="unknown")
+
+
+@pytest.mark.parametrize("site", ["new", "block", "tables"])
+def test_the_owner_is_told_before_and_after_that_names_are_saved(site):
+    write(SITES[site])
+    said = run("init", ".", "--name", "Ann", answers=["../my home.json", *skip_role(site), "2 ok", "lab.example.org"])
+    assert "with real names" in said.partition("Internet  ")[0]
+    (warning,) = (line for line in said.splitlines() if "now has these real names" in line)
+    assert all(entry in warning for entry in load_settings(CONFIG).exposure.entries)
+    assert "now has these real names" not in run("init", answers=["ok"])
+
+
+def test_private_addresses_leave_the_question_open():
+    write_snapshot(cluster(ingress(address=HOME)), Path("../lan.json"))
+    said = run("init", ".", "--name", "Ann", "--from", "../lan.json", "--yes")
+    assert "Not answered yet: what the internet reaches" in said
+    assert load_settings(CONFIG).exposure is None
 
 
 @pytest.mark.slow

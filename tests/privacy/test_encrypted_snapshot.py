@@ -206,6 +206,18 @@ def test_review_names_the_files_and_links_that_undo_an_alias(site):
     assert ALIASED not in warning
 
 
+def test_review_names_the_entries_of_exposure_that_the_site_keeps_private(site):
+    private = [f"{HOST}@class/default", f"service/{HIDDEN}/{HIDDEN}-web"]
+    exposure = {"internet": private[:1], "network": ["class/nginx", *private[1:]], "others": "unknown"}
+    site.configure(sources={"kubernetes": {"dump": "../dump.json"}}, only=["applications"], exposure=exposure)
+    said = site.succeed("review", "--yes")
+    assert "has names that your site keeps private: 2 of its entries." in said
+    assert HIDDEN not in said
+    site.succeed("build")
+    published = "".join(file.read_text("utf-8") for file in Path("site").rglob("*.html"))
+    assert [name for name in (HOST, HIDDEN) if name in published] == []
+
+
 def test_the_hook_stops_a_private_host_even_if_only_the_staged_page_has_it(saved):
     saved.succeed("init", "--deploy", "pages", "--hook")
     saved.write("docs/index.md", f"# Home\n\n{HOST}\n")

@@ -90,9 +90,14 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     others: Private[Literal["network", "unknown"]] = "network"
     """With `unknown`, a way in that no entry names is not known, even at a private address."""
 
+    @property
+    def entries(self) -> tuple[str, ...]:
+        """Return the entries of all lists."""
+        return (*(self.internet or ()), *self.network, *self.unknown)
+
     def __post_init__(self) -> None:
         """Refuse entries that can match nothing."""
-        for entry in (*(self.internet or ()), *self.network, *self.unknown):
+        for entry in self.entries:
             if not is_entry(entry):
                 forms = "gateway/NAME, class/NAME, service/NAMESPACE/NAME or *.example.com"
                 raise ValueError(f"{entry[:80]!r} is neither an entrance nor a host. Write it as {forms}")

@@ -62,6 +62,8 @@ def examine_exposure(
         yield Finding("skipped", f"not known for every application: {reason.missing}", area)
     elif forwardable := _list_forwardable(facts):
         advice = _advise_forwarding(facts, forwardable)
+        if can_tick:
+            advice += ", or tick it in a list: kubefolio init"
         yield Finding("ok", f"no object shows a way in from the internet.\n{advice}", area)
 
 
@@ -119,7 +121,14 @@ def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:
 
 def has_question(facts: FactSet) -> bool:
     """Return whether the owner's answer would settle anything."""
-    return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts))
+    return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_forwardable(facts))
+
+
+def describe_unconfirmed(facts: FactSet) -> list[str]:
+    """Return a sentence if routes only count as private by their addresses, and nothing is known to be public."""
+    if facts.edition == "public" or not _list_forwardable(facts):
+        return []
+    return ["The private network is judged by its addresses. A port that your router forwards doesn't show in them."]
 
 
 def _list_applications(facts: FactSet) -> tuple[Application, ...]:

@@ -9,14 +9,17 @@ from pathlib import Path
 
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.settings import Settings
 from kubefolio.core.programs import run
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.core.text import line_at
+from kubefolio.facts.editions import Mark
 from kubefolio.pipeline.own_pages.own_texts import INSTRUCTIONS, find_published_folders
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.names import Names, key_of, list_key_runs
+from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.unapproved import list_our_words
 from kubefolio.scaffold.layout import read_if_there
 
@@ -44,6 +47,32 @@ def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding
             "If the repository is public, remove the name there. Earlier commits keep it.",
         )
         yield Finding("warning", "\n".join(lines))
+
+
+def warn_of_private_entries(settings: Settings, redactor: Redactor) -> Iterator[Finding]:
+    """Yield a warning about the entries of `exposure` with a host or a name that the public site doesn't show."""
+    entries: list[str] = []
+    for cluster in map(settings.of_cluster, settings.clusters) if settings.clusters else [settings]:
+        entries += cluster.exposure.entries if cluster.exposure else ()
+    private = [entry for entry in dict.fromkeys(entries) if _has_private_part(entry, redactor)]
+    if not private:
+        return
+    file = next((file for file, _ in find_options(CONFIG)), CONFIG)
+    listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
+    lines = (
+        f"The option exposure in {file} has names that your site keeps private: {listed}.",
+        "If the repository is public, remove those entries before you push. Earlier commits keep them.",
+    )
+    yield Finding("warning", "\n".join(lines))
+
+
+def _has_private_part(entry: str, redactor: Redactor) -> bool:
+    """Return whether pages would replace a part of an entry like `a.example.com@gateway/edge/internal`."""
+    for part in re.split("[@/]", entry):
+        show = redactor.texts.by_mark[Mark.HOST if "." in part else Mark.NAME]
+        if show(part) != part:
+            return True
+    return False
 
 
 def _find_names(text: str, private: frozenset[str]) -> frozenset[str]:

@@ -15,6 +15,7 @@ from kubefolio.model.zones import survey_of
 
 _IF_UNTICKED = "The rest then counts as private."
 _FORWARDED = "If your router forwards a port, tick the gateway: whoever reaches that port can request all its hosts."
+_SAVED = "Your site's options keep the answer with real names, also of unticked rows and hidden applications."
 
 
 class _Checklist:
@@ -157,3 +158,4 @@ def _introduce(facts: FactSet, rows: Iterable[WayIn]) -> Iterator[str]:
         yield f"{hidden.missing}."
     elif any(row.gateway for row in rows):
         yield _FORWARDED
+    yield _SAVED
