@@ -18,7 +18,7 @@ _INDENT = "      "
 _HOW_TO = "Type numbers to tick or untick, and ok to confirm, as in: 1 3-5 ok"
 
 
-class Checklist(Protocol):
+class _Checklist(Protocol):
     """Numbered rows, and which of them are ticked."""
 
     ticked: set[str]
@@ -30,7 +30,7 @@ class Checklist(Protocol):
         """Do what a typed line says, and return the lines to show. A wrong word raises ValueError."""
 
 
-def ask_ticks(checklist: Checklist, read_line: Callable[[], str], *, above: Iterable[str], if_unticked: str) -> bool:
+def ask_ticks(checklist: _Checklist, read_line: Callable[[], str], *, above: Iterable[str], if_unticked: str) -> bool:
     """Show a list until the owner confirms it; return False if they skip it, or input ends.
 
     Enter only confirms once a tick has changed, so that nothing is decided for someone who accepts every default.
