@@ -13,6 +13,8 @@ from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications, list_apart
 from kubefolio.model.lookup import index_listed
+from kubefolio.pipeline.newcomers import list_named, list_recorded
+from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.engines.sites import SmallSite
@@ -260,6 +262,12 @@ def test_a_published_application_shows_nothing_of_a_hidden_folder_s_route(deploy
 def test_the_name_of_a_joined_unit_means_its_application():
     facts = read_objects([*synced("pantry", pantry()), *synced("keys", [sealed("web/login")])])
     assert index_listed(facts)["keys"] == index_listed(facts)["web/keys"] == list(applications(facts))
+
+
+def test_a_joined_unit_is_not_announced_as_newly_public_by_every_build():
+    facts = read_objects([*synced("pantry", pantry()), *synced("keys", [sealed("web/login")]), *synced("nas", nas())])
+    edition = public(facts, **PUBLISHED)
+    assert list_named(edition) == list_recorded(take_state(edition)) == {"pantry", "nas"}
 
 
 def make_site(folder, names, **options):

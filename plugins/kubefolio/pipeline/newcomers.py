@@ -6,13 +6,14 @@ from pathlib import Path
 
 from kubefolio.core.files import write_whole
 from kubefolio.core.terminal import plain
+from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.past.history import State
+from kubefolio.model.applications import list_with_apart
 from kubefolio.pipeline.callbacks import Uncounted
 from kubefolio.pipeline.reading.last_data import find_last_data
 from kubefolio.privacy.aliases import if_public
-from kubefolio.privacy.applications.belongings import list_applications
 
 _MAX_NAMES = 10
 
@@ -38,8 +39,10 @@ def list_named(facts: FactSet) -> set[str] | None:
     """Return the applications that the owner's public facts show, by name or alias; None if no application was read."""
     if facts.example or facts.edition != "public":
         return None
-    known = list(list_applications([facts]))
-    return {plain(each.name) for each in known if not each.is_hidden} if known else None
+    known = attempt(lambda: list_with_apart(facts))  # as in the history, or a folder that has joined would stay new
+    if isinstance(known, Missing) or not known:
+        return None
+    return {plain(each.name) for each in known if not each.is_hidden}
 
 
 def list_recorded(state: State) -> set[str] | None:
