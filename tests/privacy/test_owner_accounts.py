@@ -29,15 +29,24 @@ def with_application_set():
     return read_objects([OWN_IMAGE, application])
 
 
-def with_flux():
-    source = thing("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system/flux-system", {"url": URL})
+def with_flux(url=URL, entries=()):
+    source = thing("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system/flux-system", {"url": url})
     spec = {"path": "./apps", "sourceRef": {"kind": "GitRepository", "name": "flux-system"}}
-    status = {"inventory": {"entries": [{"id": "flux-system_apps_kustomize.toolkit.fluxcd.io_Kustomization"}]}}
+    child = {"id": "flux-system_apps_kustomize.toolkit.fluxcd.io_Kustomization"}
+    status = {"inventory": {"entries": [child, *entries]}}
     root = thing("kustomize.toolkit.fluxcd.io/v1", "Kustomization", "flux-system/flux-system", spec, status=status)
     return read_objects([OWN_IMAGE, source, root])
 
 
-@pytest.mark.parametrize("read", [with_repository, with_application_set, with_flux])
+def with_a_port():
+    return with_flux(f"ssh://git@ssh.github.com:443/{ACCOUNT}/home-ops")
+
+
+def after_flux_bootstrap():
+    return with_flux(entries=[{"id": "flux-system_source-controller_apps_Deployment"}])
+
+
+@pytest.mark.parametrize("read", [with_repository, with_application_set, with_flux, with_a_port, after_flux_bootstrap])
 def test_the_account_of_the_gitops_repository_needs_approval(read):
     assert ACCOUNT in list_publishers()
     snapshot = encode_snapshot(public(read())).decode()

@@ -117,6 +117,11 @@ class GitopsApplication(msgspec.Struct, frozen=True):
         kinds = {child.kind for child in self.objects}
         return bool(kinds & APPLICATION_KINDS) and not kinds & RUNNING_KINDS
 
+    @property
+    def has_applications(self) -> bool:
+        """Return whether it contains other applications, perhaps beside workloads, as after `flux bootstrap`."""
+        return any(child.kind in APPLICATION_KINDS for child in self.objects)
+
 
 APPLICATION_KINDS = frozenset({"Application", "ApplicationSet", "HelmRelease", "Kustomization"})
 
