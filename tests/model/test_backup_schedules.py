@@ -22,6 +22,7 @@ from tests.privacy import public
 from tests.rendering.pages.rendered import read_texts
 from tests.rendering.pages.test_lists import read_rows
 from tests.rendering.pages.test_restoring import TOOLS, find_answer, find_kind, read_text, render_pages
+from tests.scenarios import without
 
 DAY = 24
 STANDARD = [
@@ -268,3 +269,31 @@ def test_volsync_without_a_trigger_runs_all_the_time():
     del find_kind(objects, "ReplicationSource")["spec"]["trigger"]
     assert not find_answer(objects).untimed
     assert is_late(objects, 4 * DAY)
+
+
+def test_a_rejected_schedule_is_not_verified_although_its_cron_is_valid():
+    objects = Life("Velero", ["good"]).list_objects()
+    find_kind(objects, "Schedule")["status"] = {"phase": "FailedValidation"}
+    pages = render_pages(read_objects(objects))
+    assert "Volumes are backed up Velero Works partly" in read_text(pages["checks"])
+    assert read_texts(pages["applications"], ".kf-app__remark") == ["Its backup schedule was rejected"]
+
+
+@pytest.mark.parametrize(
+    ("nights", "namespace", "is_late"), [(21, "shop", True), (1, "shop", False), (21, "other", False)]
+)
+def test_a_schedule_alone_shows_that_it_is_late(nights, namespace, is_late):
+    objects = Life("Velero", []).list_objects()
+    schedule = find_kind(objects, "Schedule")
+    schedule["spec"]["template"]["includedNamespaces"] = [namespace]
+    schedule["status"] = {"lastBackup": f"{NOW - timedelta(days=nights):%FT%TZ}"}
+    pages = render_pages(without(read_objects(objects), "backups"))
+    remarks = read_texts(pages["applications"], ".kf-app__remark")
+    assert remarks == (["Its backup schedule is late"] if is_late else [])
+
+
+def test_a_schedule_that_selects_by_labels_is_on_the_page_of_what_it_saved():
+    objects = Life("Velero", ["good"]).list_objects()
+    find_kind(objects, "Schedule")["spec"]["template"]["labelSelector"] = {"matchLabels": {"tier": "gold"}}
+    page = render_pages(read_objects(objects))["applications/shop"]
+    assert any("nightly Velero backup" in row for row in read_texts(page, "tr"))

@@ -192,6 +192,7 @@ INTEGRATION = Integration(
     backup_fields={"databases": mark("CloudNativePG's clusters")},
     audit_fields=("database_backups", "database_backup_runs", "object_stores"),
     list_stores=backups.list_stores,
+    list_idle_stores=backups.list_idle_stores,
     list_backups=backups.list_backups,
     list_backup_runs=backups.list_backup_runs,
     list_backup_schedules=backups.list_backup_schedules,

@@ -354,6 +354,17 @@ def list_stores(facts: FactSet) -> Iterator[tuple[Reference, Store | None]]:
                 yield Reference.to("ObjectStore", object_store), _add_server(object_store.store, server)
 
 
+def list_idle_stores(facts: FactSet) -> Iterator[Reference]:
+    """Yield the ObjectStores that no Cluster has in its `plugins`.
+
+    One under `externalClusters` is only read, and the plugin ignores a ScheduledBackup's `barmanObjectName`.
+    """
+    in_use = {(database.namespace, database.object_store) for database in seen(facts.databases)}
+    for store in seen(facts.object_stores):
+        if (store.namespace, store.name) not in in_use and not facts.databases.gap(store.namespace):
+            yield Reference.to("ObjectStore", store)
+
+
 def _read_status(database: Database, destination: Destination) -> Iterator[_Attempt]:
     if not database.archives:
         return

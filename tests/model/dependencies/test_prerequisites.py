@@ -285,3 +285,44 @@ def test_no_public_fact_or_page_has_these_names(read):
     texts = [str(encode_snapshot(redacted)), *(str(file.content) for file in render(redacted, Site()))]
     for name in ("strongbox", "own-box", "unseal-key", "safe.example.org"):
         assert not any(name in text for text in texts)
+
+
+CERT_MANAGER = application("certs/cert-manager", {"image": "quay.io/jetstack/cert-manager-controller:v1.18.0"})
+
+
+def certificate(place):
+    return manifest("cert-manager.io/v1", "Certificate", place, spec={"secretName": place.partition("/")[2]})
+
+
+def read_circles(facts):
+    world = World(facts, Site(edition="private"))
+    return read_texts(render_page(build_pages(world)[0], world).content, ".kf-rebuild .kf-private li")
+
+
+def test_a_store_with_a_certificate_follows_cert_manager_and_their_cycle_is_shown(tmp_path):
+    operator = [*OPERATOR, store(), certificate("keys/sdk-tls")]
+    facts = read_repository(tmp_path, operator, [*CERT_MANAGER, external("certs/dns-token")])
+    assert order(facts) == [["cert-manager"], ["external-secrets"]]
+    assert read_circles(facts) == ["cert-manager , external-secrets"]
+
+
+def test_pods_that_take_a_certificate_follow_cert_manager(read):
+    facts = read(CERT_MANAGER, [*using("ops/loki", "loki-tls"), certificate("ops/loki-tls")])
+    assert order(facts) == [["cert-manager"], ["loki"]]
+    assert read_circles(facts) == []
+
+
+def test_the_first_step_says_that_an_unrendered_chart_may_need_more(tmp_path):
+    facts = read_repository(tmp_path, release("csi/proxmox", "proxmox-csi-plugin", existingConfigSecret="login"))
+    assert first_step(facts).endswith("1 chart or remote base wasn't rendered, and may need more Secrets.")
+
+
+def test_applications_from_one_branch_are_one_entry_without_their_charts():
+    def by_hand(name):
+        chart = {"repoURL": "https://charts.example.org", "chart": name, "targetRevision": "1.0.0"}
+        values = {"repoURL": "https://git.example.org/lab", "targetRevision": "main", "ref": "values"}
+        spec = {"sources": [chart, values], "destination": {"name": "in-cluster", "namespace": name}}
+        return manifest("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec=spec)
+
+    text = first_step(read_objects([by_hand("loki"), by_hand("shop")]))
+    assert "Access to the Git repository: https://git.example.org/lab, main (for loki, shop) Any" in text

@@ -112,7 +112,7 @@ STORES = {
 
 
 def read_access(facts):
-    lines = read_texts(render_pages(facts)["dependencies"], ".kf-rebuild__first p")
+    lines = read_texts(render_pages(facts)["dependencies"], ".kf-need")
     prefix = "Access to the backups of "
     return [line.removeprefix(prefix) for line in lines if line.startswith(prefix)]
 
@@ -141,7 +141,7 @@ def test_a_cluster_and_git_alone_name_the_same_store_and_secrets_only_in_private
                     ]
                 },
             },
-            "Velero: attic (https://s3.lan, Secret ops/cloud), barn (gcp, Secret ops/attic-login)",
+            "Velero: attic (https://s3.lan, Secret ops/cloud) barn (gcp, Secret ops/attic-login)",
         ),
         (
             "velero",
@@ -176,7 +176,7 @@ def test_a_snapshot_names_the_repository_that_k8up_has_in_its_own_settings():
     operator = deployment("ops/k8up", "ghcr.io/k8up-io/k8up:v2.13.0")
     operator["spec"]["template"]["spec"]["containers"][0]["env"] = K8UP_VARIABLES
     facts = read_objects([*wiki(), *volume(), *k8up("https://s3.lan"), operator])
-    assert read_access(facts) == ["K8up: s3:https://s3.lan/b, Secret ops/attic-password"]
+    assert read_access(facts) == ["K8up: s3:https://s3.lan/b Secret ops/attic-password"]
 
 
 def test_only_a_private_row_has_the_access_mode():
@@ -252,7 +252,7 @@ def test_a_schedule_in_veleros_values_has_a_row_with_the_default_location(tmp_pa
 
 def test_veleros_password_is_only_needed_if_it_was_changed():
     facts = read_objects(Life("Velero", ["good"]).list_objects())
-    lines = read_texts(render_pages(facts)["dependencies"], ".kf-rebuild__first p")
+    lines = read_texts(render_pages(facts)["dependencies"], ".kf-need")
     (line,) = (line for line in lines if "velero-repo-credentials" in line)
     assert line.endswith("Velero encrypts volumes, if you changed its default: Secret velero/velero-repo-credentials")
     assert "encrypts volumes" not in render_pages(public(facts, gaps="publish"), "public")["dependencies"]
@@ -263,3 +263,55 @@ def test_the_secret_in_k8ups_values_is_the_operators(tmp_path):
     release = thing("helm.toolkit.fluxcd.io/v2", "HelmRelease", "ops/k8up", spec)
     (row,) = read_rows(read_git(tmp_path, {"apps/tool/release.yaml": [release]}), "secrets")
     assert "Operator K8up, for backups" in row
+
+
+def test_a_store_that_only_a_schedule_or_a_recovery_names_has_no_backups(tmp_path):
+    far = {"parameters": {"barmanObjectName": "far"}}
+    cluster = {"plugins": [PLUGIN], "externalClusters": [{"name": "old", "plugin": far}]}
+    nightly = {"cluster": {"name": "db"}, "method": "plugin", "pluginConfiguration": far}
+    barn = {"destinationPath": "s3://barn/"}
+    objects = [
+        *wiki(),
+        thing(CNPG, "Cluster", "docs/db", cluster),
+        thing(CNPG, "ScheduledBackup", "docs/nightly", nightly),
+        thing("barmancloud.cnpg.io/v1", "ObjectStore", "docs/main", {"configuration": BARMAN}),
+        thing("barmancloud.cnpg.io/v1", "ObjectStore", "docs/far", {"configuration": barn}),
+    ]
+    for facts in (read_objects(objects), read_git(tmp_path, {"apps/wiki/all.yaml": objects})):
+        assert "barn" not in str(read_access(facts))
+        needs = read_texts(render_pages(facts)["dependencies"], ".kf-need")
+        assert "Stores of CloudNativePG that nothing is seen to write to: s3://barn/" in needs
+
+
+@pytest.mark.parametrize(("endpoint", "is_inside"), [("http://rgw.ceph.svc:80", True), ("https://s3.lan", False)])
+def test_git_alone_shows_that_a_store_is_in_the_cluster(endpoint, is_inside, tmp_path):
+    spec = {"storage": {"size": "1Gi"}, "backup": {"barmanObjectStore": BARMAN | {"endpointURL": endpoint}}}
+    nightly = thing(CNPG, "ScheduledBackup", "docs/nightly", {"cluster": {"name": "db"}})
+    facts = read_git(tmp_path, {"apps/wiki/all.yaml": [*wiki(), thing(CNPG, "Cluster", "docs/db", spec), nightly]})
+    warnings = read_texts(render_pages(facts)["dependencies"], ".kf-rebuild .is-bad")
+    expected = ["The store is in this cluster", "The store of CloudNativePG is in this cluster"]
+    assert warnings == (expected if is_inside else [])
+
+
+def test_a_home_made_backup_names_its_job_its_repository_and_its_secrets(tmp_path):
+    container = {
+        "image": "postgres:18",
+        "command": ["sh", "-c", "pg_dump wiki > /tmp/wiki.sql"],
+        "env": [{"name": "RESTIC_REPOSITORY", "value": "rest:https://ann:hunter2@attic.lan/wiki"}],
+        "envFrom": [{"secretRef": {"name": "attic-login"}}],
+    }
+    spec = {"schedule": "@daily", "jobTemplate": {"spec": {"template": {"spec": {"containers": [container]}}}}}
+    facts = read_git(tmp_path, {"apps/wiki/all.yaml": [*wiki(), thing("batch/v1", "CronJob", "docs/dump", spec)]})
+    assert read_access(facts) == ["pg_dump: CronJob docs/dump (rest:https://…@attic.lan/wiki, Secret docs/attic-login)"]
+    assert b"hunter2" not in encode_snapshot(facts)
+    assert b"attic.lan" not in encode_snapshot(public(facts, gaps="publish", **OPEN))
+
+
+def test_a_schedule_that_selects_by_labels_is_on_the_page_of_what_it_covers(tmp_path):
+    selector = {"matchLabels": {"tier": "gold"}}
+    template = {"includedNamespaces": ["docs"], "labelSelector": selector, "snapshotMoveData": True}
+    nightly = thing("velero.io/v1", "Schedule", "ops/nightly", {"schedule": "@daily", "template": template})
+    claim = thing("v1", "PersistentVolumeClaim", "docs/pages", {"resources": {}}, labels={"tier": "gold"})
+    files = {"apps/wiki/all.yaml": [*wiki(), claim], "apps/velero/all.yaml": [deployment("ops/velero"), nightly]}
+    page = render_pages(read_git(tmp_path, files))["applications/wiki"]
+    assert any("nightly Velero backup" in row for row in read_texts(page, "tr"))

@@ -136,6 +136,10 @@ def test_a_row_says_what_its_page_finds_worth_knowing(objects, group, remark):
     remarks = read_texts(pages["applications"], ".kf-app__remark")
     assert remarks == ([remark] if remark else [])
     assert set(remarks) <= set(read_texts(pages["applications/shop"], ".kf-notes h3"))
+    if remark == "A route isn't served":
+        sections = read_texts(pages["applications/shop"], "section:has(.kf-notes)")
+        assert [text for text in sections if remark in text] == sections[:1]
+        assert sections[0].startswith("Needs attention")
 
     published = show(public(facts), Site(has_private_audit=True))["applications"]
     assert list(read_groups(published)) == ["Needs attention", "No current failure"]

@@ -15,6 +15,7 @@ from kubefolio.integrations.shared.evidence import (
     BackupCopy,
     BackupDoubt,
     BackupRun,
+    LastStart,
     Manifest,
     NodeDisks,
     Redundancy,
@@ -65,11 +66,15 @@ class Integration:
     """Fields of FactSet that only the audit needs, so that a public site without it lacks them."""
     list_stores: Callable[[FactSet], Iterable[tuple[Reference, Store | None]]] = _no_evidence
     """Each object that says where its backups go, with that place. From Git alone, it gets `Rendered`'s fields."""
+    list_idle_stores: Callable[[FactSet], Iterable[Reference]] = _no_evidence
+    """The objects among those that nothing is seen to write to."""
     declare_stores: Callable[[Sequence[Body]], Iterable[Body]] | None = None
     """The objects for `list_stores` that its controller makes from some of an application's manifests."""
     default_password_secret: str = ""
     """The Secret beside its stores that it encrypts volumes with, if it makes that with a default password."""
     list_backups: Callable[[FactSet], Iterable[BackupCopy | BackupDoubt]] = _no_evidence
+    list_last_starts: Callable[[FactSet], Iterable[LastStart]] = _no_evidence
+    """When each schedule last started a backup, if the backups themselves weren't read."""
     list_all_backups: Callable[[FactSet], Iterable[BackupCopy]] | None = None
     """Also yields earlier backups, if `list_backups` only has the latest."""
     list_backup_runs: Callable[[FactSet], Iterable[BackupRun]] = _no_evidence

@@ -97,6 +97,11 @@ def locate_address(address: str | None) -> Destination:
     return "unknown"
 
 
+def locate_backup_store(store: Store) -> Destination:
+    """Return where a store is, by its server or by the URL in its address."""
+    return locate_address(store.endpoint or store.address.rpartition("://")[2])
+
+
 def locate_snapshot(driver: str) -> Destination:
     """Return where a CSI driver keeps its snapshots."""
     if driver in CLOUD_DISKS:

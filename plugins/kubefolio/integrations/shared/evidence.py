@@ -71,6 +71,19 @@ class BackupCopy:
     """How much later than `crons` say a run may start."""
     is_paused: bool = False
     """Whether it has schedules, and none of them runs."""
+    is_rejected: bool = False
+    """Whether the tool refuses to run its schedule."""
+
+
+@frozen
+class LastStart:
+    """The last time that a schedule started a backup, however that ended."""
+
+    by: str
+    at: datetime
+    cron: str
+    covers: Callable[[str], bool]
+    """Tells whether it's meant to back up a namespace."""
 
 
 @frozen

@@ -27,7 +27,16 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.cron import parse_cron
-from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Reference, Restores
+from kubefolio.integrations.shared.destinations import locate_backup_store
+from kubefolio.integrations.shared.evidence import (
+    BackupCopy,
+    BackupDoubt,
+    BackupRun,
+    ClaimKey,
+    LastStart,
+    Reference,
+    Restores,
+)
 from kubefolio.integrations.shared.schedules import are_all_paused
 from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
@@ -37,6 +46,7 @@ __all__ = [
     "BackupCopy",
     "BackupRun",
     "Backups",
+    "LastStart",
     "Restores",
     "Store",
     "find_backups",
@@ -65,6 +75,13 @@ class BackupAnswer:
     """The newest copy whose schedule isn't known, so that nothing shows it to be on time."""
     may_be_late: bool = False
     """Whether that copy is so old that a volume without a schedule would be late."""
+    stalled: LastStart | None = None
+    """If no copy is known and all schedules for its namespace are late, the one that ran last."""
+
+    @property
+    def rejected(self) -> BackupCopy | None:
+        """Return a copy whose schedule its tool refuses to run."""
+        return next((copy for copy in self.copies if copy.is_rejected), None)
 
     @property
     def unreachable(self) -> BackupCopy | None:
@@ -87,7 +104,7 @@ class BackupAnswer:
     @property
     def is_in_trouble(self) -> bool:
         """Return whether its backups fail or have stopped."""
-        return bool(self.failure or self.overdue or self.unreachable)
+        return bool(self.failure or self.overdue or self.unreachable or self.rejected or self.stalled)
 
 
 class Backups:
@@ -99,6 +116,7 @@ class Backups:
         self.unread: dict[str, Missing] = {}
         """Why each kind of backup object couldn't be read, by the name that pages show for that kind."""
         self._runs: list[BackupRun] = []
+        self._starts: list[LastStart] = []
         self._copies: dict[ClaimKey, list[BackupCopy]] = defaultdict(list)
         self._doubts: dict[ClaimKey, Missing] = {}
         self._doubted: dict[ClaimKey, list[BackupDoubt]] = defaultdict(list)
@@ -115,6 +133,7 @@ class Backups:
                 self._unread_destinations[integration.name] = reason
             self.schedules.extend(integration.list_backup_schedules(facts))
             self.restores.extend(integration.list_restores(facts))
+            self._starts.extend(integration.list_last_starts(facts))
             self._add_runs(integration.list_backup_runs(facts))
             self._add_copies(integration.list_backups(facts))
             for field, name in integration.backup_fields.items():
@@ -170,8 +189,15 @@ class Backups:
                 overdue=self._find_overdue(copies),
                 untimed=untimed,
                 may_be_late=bool(untimed and self._is_old(untimed)),
+                stalled=None if copies else self._find_stalled(claim),
             )
         return self._answers[key]
+
+    def _find_stalled(self, claim: VolumeClaim) -> LastStart | None:
+        starts = [start for start in self._starts if start.covers(claim.namespace)]
+        if all(has_missed_runs(start.cron, start.at, self._now) for start in starts):
+            return max(starts, key=lambda start: start.at, default=None)
+        return None
 
     def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
         """Return the last run of a backup schedule for a PVC's namespace, if its failure may concern the volume.
@@ -317,6 +343,16 @@ def index_stores(facts: FactSet) -> dict[str, list[tuple[Reference, Store]]]:
             if store and (store.address or store.secrets):
                 by_tool[integration.name].append((owner, store))
     return by_tool
+
+
+def list_idle_stores(facts: FactSet) -> set[Reference]:
+    """Return the objects of `list_stores` that nothing is seen to write to."""
+    return {owner for integration in INTEGRATIONS for owner in integration.list_idle_stores(facts)}
+
+
+def is_in_cluster(store: Store) -> bool:
+    """Return whether a store's address is that of a Service."""
+    return locate_backup_store(store) == "cluster"
 
 
 def list_default_passwords(facts: FactSet) -> Iterator[tuple[str, Reference]]:

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.delivery import ApplicationSource, GitopsApplication
@@ -37,9 +37,16 @@ class Stage:
     """Whether this is the first stage: the CNI plugin, DNS and the GitOps controller."""
 
 
+class _Start(NamedTuple):
+    foundation: list[Application]
+    needs: Mapping[Application, set[Application]]
+    """What each of the others waits for."""
+    unmet: list[tuple[Application, Application]]
+    """Each application that has to start before one that supplies its Secrets, with that one."""
+
+
 @once
-def list_stages(facts: FactSet) -> list[Stage]:
-    """Return the start order: by sync wave, each application after its `dependsOn`, data and Secrets."""
+def _plan_start(facts: FactSet) -> _Start:
     needs = _index_needs(facts, _NEEDED_TO_START)
     _add_backup_tools(facts, needs)
     foundation = [application for application in needs if software_id(application) in FOUNDATION]
@@ -47,8 +54,14 @@ def list_stages(facts: FactSet) -> list[Stage]:
     for application in foundation:
         del needs[application]
     needs = {user: targets.difference(foundation) for user, targets in needs.items()}
-    _add_secret_suppliers(facts, needs)
+    unmet = _add_secret_suppliers(facts, needs)
+    return _Start(foundation, needs, unmet)
 
+
+@once
+def list_stages(facts: FactSet) -> list[Stage]:
+    """Return the start order: by sync wave, each application after its `dependsOn`, data and Secrets."""
+    foundation, needs, _ = _plan_start(facts)
     ranks = _rank(needs, index_main_waves(facts))
     needed = set[Application]().union(*needs.values())
     last_of_wave = dict(sorted(ranks.values()))
@@ -74,12 +87,35 @@ def _add_backup_tools(facts: FactSet, needs: Mapping[Application, set[Applicatio
         targets.update(by_software[tool] for tool in tools if tool in by_software)
 
 
-def _add_secret_suppliers(facts: FactSet, needs: Mapping[Application, set[Application]]) -> None:
-    """Make each application wait for its secret store, unless the store needs it, as a Vault needs its storage."""
+def _add_secret_suppliers(
+    facts: FactSet, needs: Mapping[Application, set[Application]]
+) -> list[tuple[Application, Application]]:
+    """Make each application wait for what supplies its Secrets, unless that needs it, as a Vault needs its storage.
+
+    Return those exceptions, each with its supplier.
+    """
+    unmet = []
     for supply in list_supplies(facts):
         for user, supplier in supply.list_waits():
-            if user in needs and supplier in needs and user not in _list_prior(supplier, needs):
+            if user is supplier or user not in needs or supplier not in needs:
+                continue
+            if user in _list_prior(supplier, needs):
+                unmet.append((user, supplier))
+            else:
                 needs[user].add(supplier)
+    return unmet
+
+
+def list_secret_circles(facts: FactSet) -> list[list[Application]]:
+    """Return the cycles in which an application needs a Secret from another that needs it, sorted by name."""
+    _, needs, unmet = _plan_start(facts)
+    if not unmet:
+        return []
+    all_needs = {user: set(targets) for user, targets in needs.items()}
+    for user, supplier in unmet:
+        all_needs[user].add(supplier)
+    early = {user for user, _ in unmet}
+    return _sort_circles([circle for circle in list_components(all_needs) if not early.isdisjoint(circle)])
 
 
 def _list_prior(application: Application, needs: Mapping[Application, set[Application]]) -> set[Application]:
@@ -117,6 +153,10 @@ def list_circles(facts: FactSet) -> list[list[Application]]:
             deploys_its_source = edge.used.deployed_by == CONTROLLERS[software_id(edge.user)]
             if deploys_its_source and not any({edge.user, edge.used}.issubset(circle) for circle in circles):
                 circles.append([edge.user, edge.used])
+    return _sort_circles(circles)
+
+
+def _sort_circles(circles: list[list[Application]]) -> list[list[Application]]:
     for circle in circles:
         circle.sort(key=lambda member: (member.name, member.key))
     return sorted(circles, key=lambda circle: [(member.name, member.key) for member in circle])

@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from itertools import product
 from typing import Literal, NamedTuple
 
 from kubefolio.facts.dependencies import Mention
@@ -141,7 +142,31 @@ class Supply:
         return [each for each in neighbours if software_id(each) in SERVER_SOFTWARE or each.name == service]
 
     def list_waits(self) -> Iterator[tuple[Application, Application]]:
-        """Yield each application with another that has to run before it gets its Secrets, the servers' own first."""
+        """Yield each application with another that has to run before it gets its Secrets, the most binding first.
+
+        Certificates come first: cert-manager runs without a secret store, even if one of its issuers needs that.
+        """
+        yield from self._list_certificate_waits()
+        yield from self._list_store_waits()
+
+    def _list_certificate_waits(self) -> Iterator[tuple[Application, Application]]:
+        """Yield with cert-manager the applications whose pods take a certificate, and secret stores that have one."""
+        issuers = self.find_running("cert-manager")
+        if not issuers:
+            return
+        uses = index_uses(self.scope)
+        of_stores = {*self.find_running("external-secrets"), *self._find_owners(*self._stores)}
+        of_stores.update(*self._servers.values())
+        for certificate in seen(self._facts.certificates):
+            owners = self._find_owners(("Certificate", certificate.namespace, certificate.name))
+            users = [owner for owner in owners if owner in of_stores]
+            if certificate.details:
+                named = uses.get(("Secret", certificate.namespace, certificate.details.secret), ())
+                users += self._find_owners(*(user for user, use in named if use.purpose != "tls"))
+            yield from product(users, issuers)
+
+    def _list_store_waits(self) -> Iterator[tuple[Application, Application]]:
+        """Yield the applications that wait for a secret store or for Sealed Secrets, the servers first."""
         if not self._sources:
             return
         uses = index_uses(self.scope)

@@ -11,13 +11,14 @@ from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredSchedule
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.reference import Audience, Cron, Line, Moment, Term
+from kubefolio.facts.reference import ApplicationId, Audience, Cron, Line, Moment, Term
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.cron import split_zone
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.schedules import Schedule
 from kubefolio.model.data.backups import find_backups
+from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.model.reference.cron import word_cron
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.scope import Scope, Subject
@@ -55,6 +56,7 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
     schedules |= {each.source: each for each in map(_describe_declared, scope.schedules)}
     users = index_claim_users(scope) if schedules else {}
     without_backup = _index_claims_without_backup(scope) if schedules else {}
+    covered = _index_covered(scope) if schedules else {}
     for job in seen(scope.facts.cron_jobs):
         own = _describe_cron_job(job, scope.facts)
         of_tool = schedules.get(Reference(job.owner.kind, job.namespace, job.owner.name)) if job.owner else None
@@ -67,7 +69,20 @@ def _list_entries(scope: Scope) -> Iterator[_Entry]:
         audience: Audience = "audit" if schedule.task else "public"  # it tells who has no backup
         namespaces = (each.name for each in schedule.subjects if each.kind == "Namespace")
         left_out = tuple(claim for namespace in namespaces for claim in without_backup.get(namespace, ()))
-        yield _Entry(scope.describe(astuple(source), served, audience), schedule, left_out)
+        subject = scope.describe(astuple(source), served, audience)
+        if schedule.task and not served and source in covered:
+            subject = subject._replace(applications=tuple(covered[source]))
+        yield _Entry(subject, schedule, left_out)
+
+
+def _index_covered(scope: Scope) -> dict[Reference, list[ApplicationId]]:
+    """From Git alone, return the applications that each backup covers, also one that selects them by labels."""
+    covered = defaultdict[Reference, list[ApplicationId]](list)
+    if scope.git:
+        for identity, application in scope.applications.items():
+            for backup in list_declared_backups(scope.git, application):
+                covered[Reference(backup.kind, backup.namespace, backup.name)].append(identity)
+    return covered
 
 
 def _index_claims_without_backup(scope: Scope) -> dict[str, list[Subject]]:

@@ -50,6 +50,7 @@ from kubefolio.rendering.pages.application.storage import (
 from kubefolio.rendering.pages.application.troubles import (
     has_run_out_of_memory,
     list_warnings,
+    warn_of_outages,
 )
 from kubefolio.rendering.pages.application.unlisted import list_unlisted
 from kubefolio.rendering.pages.application.uptime import describe_uptime
@@ -129,6 +130,8 @@ class ApplicationView:
     """Its URL, namespace, version and folder in Git, as HTML."""
     rows: str = ""
     """Its tables of the reference lists, as HTML; empty on a site without them."""
+    outages: tuple[Note, ...] = ()
+    """Why requests fail, or soon will. `notes` has the other warnings."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -141,6 +144,8 @@ def _build_page(world: World, application: Application, address: str) -> Page:
     at_top = list(describe_version(world, application))
     key_facts = (fact for fact in _list_key_facts(world, application) if fact not in at_top)
     counts_objects = world.site.shows_gaps and not has_lists(world)
+    outages = tuple(warn_of_outages(world, application))
+    notes = _list_notes(world, application) if world.site.shows_audit else ()
     view = ApplicationView(
         name=application.short_name,
         product=application.product,
@@ -155,7 +160,8 @@ def _build_page(world: World, application: Application, address: str) -> Page:
         slice=draw_slice(world, application),
         gaps_label=world.site.gaps_label,
         short=tuple(islice(key_facts, MAX_KEY_FACTS - len(at_top))),
-        notes=_list_notes(world, application) if world.site.shows_audit else (),
+        notes=tuple(note for note in notes if note not in outages),
+        outages=outages,
         changes=list_changes(world, application),
         checks=_summarise_checks(world, application, address),
         objects=len(application.gitops.objects) if application.gitops and counts_objects else 0,

@@ -1,8 +1,9 @@
 """What a rebuild needs before Git can do the rest. Only the private site names each thing."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import starmap
+from typing import NamedTuple
 
 from markupsafe import Markup
 
@@ -24,10 +25,11 @@ from kubefolio.model.dependencies.secret_supply import StoreAccess, list_supplie
 from kubefolio.model.ownership import Key
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.dependencies.data import list_backup_access
-from kubefolio.rendering.pages.parts import format_chart, join_known
+from kubefolio.rendering.pages.dependencies.data import Belonging, list_backup_access
+from kubefolio.rendering.pages.parts import format_chart, join_known, name_first
 
 _MAX_NAMED = 60
+_MAX_ROOTS = 20
 _SECRET_KEYS: dict[SecretKeeper, str] = {
     "sealed-secrets": mark("The key of Sealed Secrets"),
     "sops": mark("The key of SOPS"),
@@ -44,14 +46,30 @@ _PURPOSES = {
 }
 
 
+class Need(NamedTuple):
+    """A kind of thing that a rebuild needs, with the things that may be named."""
+
+    title: str
+    things: list[Belonging]
+
+
 def list_belongings(world: World, first: Stage) -> Iterator[str]:
     """Yield a line for each kind of thing. `first` is the first stage of the rebuild."""
+    for title, things in list_needs(world, first):
+        names = [f"{name} ({details})" if details else name for name, details, _ in things]
+        # One text would be cut.
+        yield encode(title) + ": " + Markup(", ").join(map(encode, names)) if names else title
 
-    def name(what: str, things: Iterable[str]) -> str:
-        names = list(dict.fromkeys(things)) if world.site.is_private else []
-        if names[_MAX_NAMED:]:
-            names[_MAX_NAMED:] = [tr("and {count} more", count=len(names) - _MAX_NAMED)]
-        return encode(what) + ": " + Markup(", ").join(map(encode, names)) if names else what  # one text would be cut
+
+def list_needs(world: World, first: Stage) -> Iterator[Need]:
+    """Yield each kind of thing. `first` is the first stage of the rebuild."""
+
+    def name(what: str, things: Iterable[str | Belonging]) -> Need:
+        distinct = dict.fromkeys(things) if world.site.is_private else {}
+        named = [Belonging(thing) if isinstance(thing, str) else thing for thing in distinct]
+        if named[_MAX_NAMED:]:
+            named[_MAX_NAMED:] = [Belonging(tr("and {count} more", count=len(named) - _MAX_NAMED))]
+        return Need(what, named)
 
     if world.site.is_private:
         if endpoints := [version.endpoint for version in seen(world.facts.version) if version.endpoint]:
@@ -66,25 +84,24 @@ def list_belongings(world: World, first: Stage) -> Iterator[str]:
         yield from starmap(name, _list_repository_secrets(world))
         yield from starmap(name, _list_keys(world))
     elif world.site.shows_audit:  # these are protections
-        yield from (tr(_SECRET_KEYS[keeper]) for keeper in list_secret_keepers(world.facts))
-    for tools, stores in list_backup_access(world):
-        yield name(tr("Access to the backups of {tools}", tools=tools), stores)
+        yield from (Need(tr(_SECRET_KEYS[keeper]), []) for keeper in list_secret_keepers(world.facts))
+    yield from starmap(name, list_backup_access(world))
     yield from starmap(name, _list_default_passwords(world))
     if by_hand := list_by_hand(world.facts) if world.site.is_private else []:
-        names = (f"{_qualify(secret.key)} ({tr(_PURPOSES[secret.purpose])})" for secret in by_hand)
+        names = (Belonging(_qualify(secret.key), tr(_PURPOSES[secret.purpose])) for secret in by_hand)
         yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), names)
-        yield tr("Any other Secret that was created by hand")
+        yield Need(tr("Any other Secret that was created by hand"), [])
     else:
-        yield tr("Any Secret that was created by hand")
+        yield Need(tr("Any Secret that was created by hand"), [])
 
 
-def _list_keys(world: World) -> Iterator[tuple[str, list[str]]]:
+def _list_keys(world: World) -> Iterator[tuple[str, Sequence[str | Belonging]]]:
     """Yield a title for each secret tool in use, with the objects that it's about."""
     keepers = set(list_secret_keepers(world.facts))
     sealed: list[str] = []
     homes: set[str] = set()
     keys: list[str] = []
-    stores: list[str] = []
+    stores: list[Belonging] = []
     for supply in list_supplies(world.facts):
         sealed += map(_qualify, supply.list_sealed())
         homes.update(controller.namespace for controller in supply.find_running("sealed-secrets"))
@@ -122,11 +139,10 @@ def _list_default_passwords(world: World) -> Iterator[tuple[str, list[str]]]:
         yield tr("The password with which {tool} encrypts volumes, if you changed its default", tool=tool), secrets
 
 
-def _describe_access(store: StoreAccess) -> str:
+def _describe_access(store: StoreAccess) -> Belonging:
     logins = (f"Secret {_qualify(login.key)}" for login in store.logins)
     details = join_known(*store.hosts, *logins) if store.is_read else tr("its login is not known")
-    name = f"{store.key[0]} {_qualify(store.key)}"
-    return f"{name} ({details})" if details else name
+    return Belonging(f"{store.key[0]} {_qualify(store.key)}", details)
 
 
 def _qualify(key: Key) -> str:
@@ -148,15 +164,29 @@ def _name_foundation(world: World, first: Stage) -> Iterator[str]:
     yield from (name for software, name in CONTROLLERS.items() if name in in_use and software not in installed)
 
 
-def _name_roots(world: World) -> Iterator[str]:
-    """Yield each root with its repository, branch and path, and the ApplicationSets that no root syncs."""
+def _name_roots(world: World) -> Iterator[Belonging]:
+    """Yield each root with its repository, branch and path, and the ApplicationSets that no root syncs.
+
+    Roots that deploy no other application are named together if they share a branch. Their charts aren't in Git.
+    """
     read = next((each.remote or each.url for each in seen(world.facts.repository)), "")
+    by_branch = defaultdict[str, dict[str, Belonging]](dict)
     for root in list_roots(world.facts):
+        is_parent = isinstance(root, DeclaredApplication) or root.has_applications
         for source in root.sources:
-            place = join_known(source.repository, source.revision, source.chart or source.path or "/")
+            branch = join_known(source.repository, source.revision)
+            place = join_known(branch, source.chart or source.path or "/")
             if isinstance(root, DeclaredApplication) and not source.repository:  # its path may be in an artifact
                 place = join_known(read, root.file)
-            yield f"{root.kind} {root.name} ({place})"
+            if is_parent:
+                yield Belonging(f"{root.kind} {root.name}", place)
+            elif not source.chart:
+                by_branch[branch].setdefault(root.name, Belonging(f"{root.kind} {root.name}", place))
+    for branch, roots in by_branch.items():
+        if len(roots) == 1:
+            yield from roots.values()
+        else:
+            yield Belonging(branch, tr("for {names}", names=name_first(list(roots), _MAX_ROOTS)))
     for name, sources in list_root_generators(world.facts):
         places = (join_known(each.repository, each.revision) for each in sources if each.path)
-        yield from (f"ApplicationSet {name} ({place})" for place in places)
+        yield from (Belonging(f"ApplicationSet {name}", place) for place in places)

@@ -17,13 +17,14 @@ from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.measures.base import describe_minutes
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import date_backups
-from kubefolio.model.dependencies.rebuild import Stage, list_circles, list_stages
+from kubefolio.model.dependencies.rebuild import Stage, list_circles, list_secret_circles, list_stages
 from kubefolio.model.dependencies.waves import index_main_waves
+from kubefolio.model.reference.scope import count_unrendered
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.dependencies.belongings import list_belongings
+from kubefolio.rendering.pages.dependencies.belongings import Need, list_belongings, list_needs
 from kubefolio.rendering.pages.dependencies.data import (
     DataRow,
     describe_lost,
@@ -55,7 +56,7 @@ class Rebuild:
     """Data of `rebuild.html.j2`. Circles, backups and what's missing from Git are empty unless gaps are shown."""
 
     belongings: list[str]
-    """What Git can't restore."""
+    """What Git can't restore, on a public site."""
     not_in_git: Markup
     steps: list[RebuildStep]
     more_steps: int
@@ -63,6 +64,10 @@ class Rebuild:
     more_circles: int
     data: list[DataRow]
     more_data: int
+    needs: Sequence[Need] = ()
+    """What Git can't restore, on the private site."""
+    unrendered: int = 0
+    """How many charts and remote bases may need Secrets that `needs` lacks."""
 
 
 def plan_rebuild(world: World) -> Rebuild | None:
@@ -80,11 +85,13 @@ def plan_rebuild(world: World) -> Rebuild | None:
     if find_gap(*pick(world.facts, APPLICATION_FIELDS), tolerate=NEWER_KINDS):
         by_hand = []  # a controller whose objects weren't read may deploy them
     with_data = [application for application in with_gaps if application.claims]
-    circles = list(filter(world.hidden.isdisjoint, list_circles(world.facts))) if with_gaps else []
+    circles = list(filter(world.hidden.isdisjoint, _list_all_circles(world))) if with_gaps else []
     data = list_data(world, with_data)
     steps = [_describe_stage(world, stage, room) for stage in shown]
     return Rebuild(
-        belongings=list(list_belongings(world, stages[0])),
+        belongings=[] if world.site.is_private else list(list_belongings(world, stages[0])),
+        needs=list(list_needs(world, stages[0])) if world.site.is_private else (),
+        unrendered=count_unrendered(world.facts) if world.site.is_private else 0,
         not_in_git=link_some(world, by_hand, DEPENDENCIES, MAX_NAMED),
         steps=list(_number_namesakes(steps)),
         more_steps=len(stages) - len(shown),
@@ -93,6 +100,11 @@ def plan_rebuild(world: World) -> Rebuild | None:
         data=[*data, *list_unowned_data(world)],
         more_data=len(with_data) - len(data),
     )
+
+
+def _list_all_circles(world: World) -> list[list[Application]]:
+    circles = list_circles(world.facts)
+    return [*circles, *(circle for circle in list_secret_circles(world.facts) if circle not in circles)]
 
 
 def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:

@@ -11,11 +11,12 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup
+from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup, Store
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.stores import STORES
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, strings, text
 from kubefolio.integrations.other_backups import JOB_NAME
+from kubefolio.integrations.shared.destinations import add_logins, read_store
 from kubefolio.integrations.shared.evidence import Manifest
 from kubefolio.sources.gitops.describe.guesses import app_template
 from kubefolio.sources.gitops.describe.network import Place
@@ -51,6 +52,9 @@ _COPIER = re.compile(
     r"|cp(?= -\w{0,5}[arR])) (?P<arguments>.*)"
 )
 """General copy commands, such as `tar c` or `rsync`. They only count in a job that's named like a backup."""
+_REPOSITORY_VARIABLES = ("RESTIC_REPOSITORY", "BORG_REPO", "PBS_REPOSITORY")
+_SECRET_REFERENCES = ("secretKeyRef.name", "secretRef.name", "secret.secretName", "secretRef", "secret")
+"""Where a pod names a Secret. The last two are short forms of charts like app-template."""
 _ARGUMENT = re.compile(r"(?<!\S)(?<!--repo )(?<!--exclude )(?:[\w.]+\.pxar:)?([/$]\S*|[\w.@-]+[:/]\S*)")
 _TAR_FOLDER = re.compile(r"-C (\S+) (?:--\S+ )*")
 _OTHER_TASK = re.compile(r"restore|verif|refresh|clone|\b(seed|from-(back-?up|dump|snapshot))\b")
@@ -95,7 +99,12 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
             continue
         code = _split_commands(spend_on_text(_read_code(job, scripts)), job)
         declare = partial(
-            DeclaredBackup, kind=text(job.kind), name=text(job.name), namespace=text(job.namespace), is_limited=True
+            DeclaredBackup,
+            kind=text(job.kind),
+            name=text(job.name),
+            namespace=text(job.namespace),
+            is_limited=True,
+            store=_read_store(job, place),
         )
         is_named_as_backup = JOB_NAME.search(job.purpose) or "snapshot" in job.purpose or _ARCHIVER.search(code)
         for program in _list_dumps(code) or _list_dumping_images(job.sections):
@@ -108,6 +117,20 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
                 yield declare(program, claims=claims, is_remote=not has_program)
             if "" in copied and has_program:
                 yield declare(program)
+
+
+def _read_store(job: _Job, place: Place) -> Store | None:
+    """Return the repository that a job's variables name, with the Secrets that the job takes."""
+    variables: Body = {}
+    secrets: list[str] = []
+    for section in job.sections:
+        variables |= mapping(section.get("env"))
+        if "value" in section:
+            variables[string(section.get("name"))] = section["value"]
+        secrets += strings([dotted(section, path) for path in _SECRET_REFERENCES])
+    addresses = strings([variables.get(name) for name in _REPOSITORY_VARIABLES])
+    store = read_store(text(addresses[0])) if addresses else None
+    return add_logins(store or Store(), (text(place.fill(secret)) for secret in secrets))
 
 
 def list_generated_backups(policy: Manifest) -> Iterator[DeclaredBackup]:
