@@ -11,6 +11,7 @@ from kubefolio.cli.setup.exposure_list import can_ask
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
+from kubefolio.rendering.diagram.ways import group_by_path
 from tests.cli.ticking import read_rows, tick, type_lines
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import API, HOME, HOST, PUBLIC, TUNNEL, balancer, cluster, gateway, ingress, shop
@@ -257,7 +258,19 @@ def test_a_gateways_tick_leaves_out_a_host_with_an_allow_list(tunnels):
     facts = cluster(ingress("nginx", HOME, allowed), *expose("gitea", "class/nginx"), *tunnels)
     facts, shown = type_lines(facts, "1", "")
     assert f"[ ] {HOST} (allow list)" in shown
+    [number] = (number for number, box, _ in read_rows(shown) if box == " ")
+    assert f"Not ticked with the gateway, because of an allow list: {number}." in shown
     assert [each.zone for each in applications(facts) if each.routes] == ["internet", "network"]
+
+
+def test_a_private_host_is_not_drawn_behind_a_tunnel_whose_rule_covers_it():
+    allowed = {"nginx.ingress.kubernetes.io/whitelist-source-range": "192.30.252.0/22"}
+    proxy = service("ingress-nginx/ingress-nginx-controller")
+    rules = [{"service": "http://ingress-nginx-controller.ingress-nginx"}]
+    facts = cluster(ingress("nginx", HOME, allowed), *expose("gitea", "class/nginx"), proxy, rules=rules)
+    assert [path.tunnel for path in group_by_path([shop(facts)])] == ["cloudflared"]
+    paths = group_by_path(applications(tick(facts)))
+    assert {(path.zone, path.tunnel) for path in paths} == {("internet", "cloudflared"), ("network", "")}
 
 
 def test_a_service_that_a_tunnel_leads_to_is_ticked_on_request_and_can_be_unticked():

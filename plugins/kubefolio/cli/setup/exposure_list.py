@@ -61,7 +61,16 @@ class _Checklist:
         lines = list(self.draw())
         if fixed:
             lines.append(f"Proven to be public, and so still ticked: {', '.join(map(str, fixed))}.")
+        if left_out := ", ".join(map(str, self._list_left_out())):
+            lines.append(f"Not ticked with the gateway, because of an allow list: {left_out}.")
+            lines.append("That counts as private. If a list admits the internet's addresses, tick its row too.")
         return lines
+
+    def _list_left_out(self) -> Iterator[int]:
+        """Yield the numbers of the unticked rows of ticked gateways."""
+        for number, row in enumerate(self._number(), start=1):
+            if isinstance(row, WayIn) and row.gateway in self.ticked and row.entry not in self.ticked:
+                yield number
 
     def toggle(self, words: Sequence[str]) -> list[int]:
         """Change the ticks with these numbers, and return those that can't change. A wrong word raises ValueError."""

@@ -92,7 +92,9 @@ def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path
 
 
 def _describe_way(way: Way, application: Application) -> Path:
-    tunnel = next((if_public(hop.name) or hop.kind for hop in way.hops if is_tunnel_hop(hop)), "")
+    # A tunnel's rule may cover a host that the owner calls private. Its requests then come straight to the door.
+    hops = () if way.zone == "network" else way.hops
+    tunnel = next((if_public(hop.name) or hop.kind for hop in hops if is_tunnel_hop(hop)), "")
     if tunnel and way.through == "tunnel":
         return Path(way.zone, tunnel, "")
     if way.through == "entrypoint":  # most routes are on several
