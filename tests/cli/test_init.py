@@ -123,8 +123,9 @@ def test_a_new_site_has_the_role_as_it_was_typed(role):
     assert load_settings(CONFIG).portfolio["role"] == role
 
 
-def test_the_answer_to_try_is_kept_for_a_relative_path():
+def test_the_answer_to_try_is_kept_for_a_relative_path_and_after_trying_something_else():
     remember_answers(shlex.quote(str(Path("../my home.json").resolve())), exposure=StatedExposure(internet=(TICKED,)))
+    remember_answers("another-cluster", exposure=StatedExposure(internet=()))
     assert "Kept your answer" in run("init", ".", "--name", "Ann", "--from", "../my home.json")
     assert load_settings(CONFIG).exposure.internet == (TICKED,)
 

@@ -26,24 +26,30 @@ class TriedAnswers(msgspec.Struct, frozen=True):
 
 
 def recall_answers(sources: str) -> TriedAnswers:
-    """Return the answers of the last `try`, if that was about the same sources."""
-    with suppress(OSError, ValueError, msgspec.MsgspecError):
-        saved = msgspec.json.decode((cache_folder() / _FILE).read_bytes(), type=dict[str, TriedAnswers])
-        return saved.get(_identify(sources), TriedAnswers())
+    """Return the answers that `try` last got about these sources."""
+    with suppress(ValueError):  # an open quote
+        return _read_all().get(_identify(sources), TriedAnswers())
     return TriedAnswers()
 
 
 def remember_answers(sources: str, **changes: object) -> None:
-    """Change some fields of the answers about these sources. Those about other sources are dropped."""
-    answers = replace(recall_answers(sources), **changes)
+    """Change some fields of the answers about these sources. Those about other sources stay."""
+    saved = _read_all()
+    saved[_identify(sources)] = replace(recall_answers(sources), **changes)
     with suppress(OSError):  # at worst, `init` asks again
-        write_whole(cache_folder() / _FILE, msgspec.json.encode({_identify(sources): answers}), mode=PRIVATE_MODE)
+        write_whole(cache_folder() / _FILE, msgspec.json.encode(saved), mode=PRIVATE_MODE)
 
 
 def forget_answer() -> None:
     """Drop the answers of an earlier `try`."""
     with suppress(OSError):
         (cache_folder() / _FILE).unlink()
+
+
+def _read_all() -> dict[str, TriedAnswers]:
+    with suppress(OSError, ValueError, msgspec.MsgspecError):
+        return msgspec.json.decode((cache_folder() / _FILE).read_bytes(), type=dict[str, TriedAnswers])
+    return {}
 
 
 def _identify(sources: str) -> str:

@@ -10,5 +10,5 @@ def remember_answer(sources: str, stated: StatedExposure) -> None:
 
 
 def recall_answer(sources: str) -> StatedExposure | None:
-    """Return what the owner answered in the last `try`, if that was about the same sources."""
+    """Return what the owner answered in the last `try` about these sources."""
     return recall_answers(sources).exposure
