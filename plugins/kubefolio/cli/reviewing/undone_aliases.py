@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from kubefolio.cli.options import CONFIG
@@ -15,6 +15,7 @@ from kubefolio.core.programs import run
 from kubefolio.core.terminal import is_owners_terminal
 from kubefolio.core.text import line_at
 from kubefolio.facts.editions import Mark
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.pipeline.own_pages.own_texts import INSTRUCTIONS, find_published_folders
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
@@ -26,11 +27,14 @@ from kubefolio.scaffold.layout import read_if_there
 _MOST_PLACES = 8
 _APPLICATION = re.compile(r"(?:app:|apps/|@|(?:name|application)=)\W*([\w./-]+)|^applications:((?s:.*))")
 """Where a word can only mean an application."""
+_VALUE = re.compile(r"""[^\s,"'\[\]{}]+""")
 
 
 def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding]:
     """Yield one warning about the paths, links and options that name an application with an alias."""
-    private = names.refused.intersection(map(key_of, names.list_titles()))
+    private = _list_private_titles(names)
+    # These have their own warning, which says what to write instead.
+    entries = {entry for stated in _list_answers(settings) for entry in stated.entries}
     places = []
     for file in _list_committed(settings) if private else ():
         in_path = sorted(_find_names(file, private))
@@ -38,32 +42,71 @@ def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding
         if in_path:
             places.append(shown)
         for line, text in _list_instructions(file):
-            if _find_names(text, private):
+            others = _without(entries, text) if file.endswith((".yml", ".yaml")) else text
+            if _find_names(others, private):
                 places.append(f"{shown}:{line}")
     if places:
         listed = shorten(list(dict.fromkeys(places)), _MOST_PLACES)
-        lines = (
+        lines = [
             f"These have the real name of a private application, which undoes its alias in Git: {listed}.",
             "If the repository is public, remove the name there. Earlier commits keep it.",
-        )
+        ]
+        by_hand = settings.sources.gitops.applied_by_hand if settings.sources.gitops else None
+        if any(_find_names(folder, private) for folder in by_hand or ()):
+            lines.append("In applied_by_hand, name the folder above it, if you apply everything in that.")
         yield Finding("warning", "\n".join(lines))
 
 
 def warn_of_private_entries(settings: Settings, redactor: Redactor) -> Iterator[Finding]:
     """Yield a warning about the entries of `exposure` with a host or a name that the public site doesn't show."""
-    entries: list[str] = []
-    for cluster in map(settings.of_cluster, settings.clusters) if settings.clusters else [settings]:
-        entries += cluster.exposure.entries if cluster.exposure else ()
-    private = [entry for entry in dict.fromkeys(entries) if _has_private_part(entry, redactor)]
+    answers = _list_answers(settings)
+    entries = dict.fromkeys(entry for stated in answers for entry in stated.entries)
+    titles = _list_private_titles(redactor.names)
+    private = [entry for entry in entries if _has_private_part(entry, redactor) or _find_names(entry, titles)]
     if not private:
         return
     file = next((file for file, _ in find_options(CONFIG)), CONFIG)
     listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
-    lines = (
+    lines = [
         f"The option exposure in {file} has names that your site keeps private: {listed}.",
         "If the repository is public, remove those entries before you push. Earlier commits keep them.",
-    )
+    ]
+    if all(stated.others == "unknown" for stated in answers):
+        lines.append("Pages then only show what objects and the other entries tell, or else that it's not known.")
+    else:
+        lines.append("Add `others: unknown` then, or what the internet reaches may be shown as private.")
+    for stated in answers:
+        lines += _offer_gateways(stated, private, redactor)
     yield Finding("warning", "\n".join(lines))
+
+
+def _list_private_titles(names: Names) -> frozenset[str]:
+    return names.refused.intersection(map(key_of, names.list_titles()))
+
+
+def _list_answers(settings: Settings) -> list[StatedExposure]:
+    clusters = map(settings.of_cluster, settings.clusters) if settings.clusters else [settings]
+    return [cluster.exposure for cluster in clusters if cluster.exposure]
+
+
+def _offer_gateways(stated: StatedExposure, private: Collection[str], redactor: Redactor) -> Iterator[str]:
+    """Yield how the entry of a gateway can replace those of its private hosts, and leave its public hosts public."""
+    internet = stated.internet or ()
+    gateways = dict.fromkeys(entry.partition("@")[2] for entry in stated.network if entry in private)
+    for gateway in filter(None, gateways):
+        if gateway in internet or _has_private_part(gateway, redactor):
+            continue
+        may_be_behind = (entry for entry in internet if entry.endswith(f"@{gateway}") or "/" not in entry)
+        offer = f"list {gateway} under network. It covers its hosts without an entry, also later ones."
+        if any(entry in private for entry in may_be_behind):
+            yield f"To keep your answer, publish the hosts under internet and keep their entries. Then {offer}"
+        else:
+            yield f"To keep your answer, {offer}"
+
+
+def _without(entries: Collection[str], line: str) -> str:
+    """Return a line of YAML without these values."""
+    return _VALUE.sub(lambda value: "" if value[0] in entries else value[0], line)
 
 
 def _has_private_part(entry: str, redactor: Redactor) -> bool:
