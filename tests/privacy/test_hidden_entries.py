@@ -65,3 +65,12 @@ def test_hiding_a_published_application_removes_the_entries_of_earlier_reviews()
     decisions = make_decisions(groups, earlier)
     now = redactor(facts, **asdict(keep_earlier_entries(decisions, earlier.decisions))).names
     assert set(withhold_entries(decisions, groups, earlier, now, [facts]).names.publish) == staying
+
+
+def test_publishing_a_name_with_a_hidden_one_in_it_hides_it_too_and_says_so(tmp_path):
+    site = start_site(tmp_path, RELEASES[0], release("zither-blocklist", "zither-blocklist"), RELEASES[2])
+    site.write("public.yml", "audit: hide\nnames: {hide: [zither]}\n")
+    said = run_in_terminal(site, "review", PUBLISH_ALL)
+    assert "Hidden instead of published, so as not to reveal what you hide: zither-blocklist" in said
+    site.succeed("build")
+    assert [page.parent.name for page in site.folder.glob("site/applications/*/index.html")] == ["quince"]

@@ -59,19 +59,29 @@ def withhold_entries(
     withheld = set(filter(is_withheld, _list_entries(decisions)))
     own_aliases = set(decisions.names.alias)
     host_aliases = set(decisions.domains.alias)
+    # Listed under an alias, `ledger-crds` would show the namespace, the version and the commits of `ledger`.
+    to_hide = withheld & _list_lone_names(shown)
     for group in groups:
         names = {name for name in group.answers if not withheld.isdisjoint((name, f"*/{name.partition('/')[2]}"))}
         group.decide("alias", names)
+        group.decide("hide", names & to_hide)
         # Without an entry, the next review would ask about these again.
         if group.kind == "names" and decisions.names.others == "ask":
-            own_aliases.update(map(now.alias_of, names))
+            own_aliases.update(map(now.alias_of, names - to_hide))
         host_aliases.update(now.alias_of(host) for host in names & group.on_internet)
+    hidden_aliases = {*decisions.names.hide, *map(now.alias_of, to_hide)}
     decisions = _remove_entries(decisions, withheld)
     return replace(
         decisions,
-        names=replace(decisions.names, alias=tuple(sorted(own_aliases))),
+        names=replace(decisions.names, alias=tuple(sorted(own_aliases)), hide=tuple(sorted(hidden_aliases))),
         domains=replace(decisions.domains, alias=tuple(sorted(host_aliases))),
     )
+
+
+def _list_lone_names(shown: Collection[FactSet]) -> set[str]:
+    """Return the names of applications, without those whose entry would also hide the others in a namespace."""
+    every = list(list_applications(shown))
+    return {each.name for each in every} - {each.namespace for each in every if each.namespace != each.name}
 
 
 def _list_entries(decisions: Decisions) -> tuple[str, ...]:
