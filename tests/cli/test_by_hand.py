@@ -12,6 +12,7 @@ from kubefolio.facts.exposure import StatedExposure
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.diagram.software import find_software
 from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.repeated_dates import drop_repeated_source
 from tests.cli.test_init import run
 from tests.model.reach.test_git import read
 from tests.privacy import public
@@ -86,7 +87,13 @@ def test_a_ticked_folder_is_saved_and_its_host_is_in_the_next_question():
     assert "Choose from 1 to 2" in said
     assert said.index(QUESTION) < said.index("hubble.example.org")
     assert saved() == ("bootstrap/cilium",)
-    assert QUESTION not in run("init", answers=SKIPS)
+    said = run("init", answers=SKIPS)
+    assert QUESTION not in said
+    assert "To change it, edit sources.gitops.applied_by_hand" in said
+    write(Path("../infra"), {"bootstrap/wiki/all.yaml": workload("wiki")})
+    said = run("doctor")
+    assert re.search(r"left out.*bootstrap/wiki.*\n.*applied_by_hand", said)
+    assert not re.search(r"Names +name-", said)
 
 
 def test_an_answer_to_try_is_only_opened_again_for_new_ways_in():
@@ -102,7 +109,9 @@ def test_none_is_an_answer_too():
     start("ok")
     assert saved() == ()
     assert re.search(r"- Git +left out.*bootstrap/cilium, bootstrap/vault, archive", run("doctor"))
-    assert "by hand" not in run("init", "--address", "lab.example.org", answers=SKIPS)
+    said = run("init", "--address", "lab.example.org", answers=SKIPS)
+    assert QUESTION not in said
+    assert "Not answered yet: which folders" not in said
 
 
 def test_without_an_answer_nothing_is_assumed_and_a_later_run_asks():
@@ -178,3 +187,9 @@ def test_public_facts_name_no_such_folder_even_if_all_names_are_published():
 def test_the_platform_has_what_deploys_it_unless_that_is_hidden(tmp_path, files, hide, controllers):
     facts = public(read(write(tmp_path / "lab", files)), names=Choice(hide=tuple(hide.split())))
     assert find_software(World(facts, SITE)).keys() & {"argo-cd", "flux"} == controllers
+
+
+def test_the_diagrams_of_two_clusters_keep_their_own_counts():
+    caption = '<span data-git-count>{} applications.</span> <span data-from-git="diagram">From Git.</span> '
+    assert words(drop_repeated_source(caption.format(3) * 2)).count("applications") == 1
+    assert words(drop_repeated_source(caption.format(3) + caption.format(5))).count("applications") == 2

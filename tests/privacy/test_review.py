@@ -402,3 +402,9 @@ def test_a_build_only_counts_the_names_that_a_review_asks_about(is_snapshot):
     source = public(facts, names=chosen) if is_snapshot else facts
     (problem,) = judge_names(Edition((Cluster("", source),), names=redactor(source, names=chosen).names))
     assert "keeps 1 of your own names private" in problem.text
+
+
+def test_two_spellings_of_a_repository_are_one_name_to_review():
+    facts = cluster(deployment("apps/web", "ghcr.io/Ada/garden:1"), deployment("apps/api", "ghcr.io/ada/garden:1"))
+    own, *_ = list_groups(redactor(facts).names, [facts])
+    assert [name for name in own.answers if "garden" in name] == ["ghcr.io/ada/garden"]

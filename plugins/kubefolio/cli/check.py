@@ -288,13 +288,15 @@ def _describe(verdict: Verdict, level: Level, why: str) -> Finding:
 # --- names
 
 
-def check_names(names: Names, *, strict: bool = False, shown: Collection[FactSet] = ()) -> Iterator[Finding]:
+def check_names(
+    names: Names, *, strict: bool = False, shown: Collection[FactSet] = (), lists_aliases: bool = True
+) -> Iterator[Finding]:
     """Yield undecided names; the owner's own as aliases, since CI logs may be public."""
     waiting = find_waiting(names, shown)
     level: Level = "error" if strict else "warning"
     if waiting.aliases:
         yield replace(describe_waiting(waiting), level=level, next="kubefolio review")
-        if not waiting.doubt:
+        if lists_aliases and not waiting.doubt:
             yield Finding("skipped", ", ".join(sorted(waiting.aliases)[:SHOWN]), "Names")
         return
     groups = list_groups(names, shown)

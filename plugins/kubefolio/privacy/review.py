@@ -73,8 +73,10 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     software = (name for name in (*titles, *images) if name not in names.own or name in need_no_approval)
     hosts = (*collected["hosts"], *map(image_host, images), *map(url_host, collected["urls"]))
     domains = _group_domains(hosts, shown, names)
+    # Spellings that only differ in case have one alias, and so one decision.
+    spellings = {name.lower(): name for name in sorted(own)}
     groups = (
-        group("names", "Your own names", sorted(own), decisions.names.others, "ask"),
+        group("names", "Your own names", sorted(spellings.values()), decisions.names.others, "ask"),
         group("software", "Public software", software, decisions.software, "publish"),
         *sorted(domains, key=lambda domain_group: set(domain_group.answers.values()) == {"alias"}),
         group("nodes", "Nodes", collected["nodes"], decisions.nodes, "alias"),

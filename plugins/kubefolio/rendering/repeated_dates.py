@@ -30,6 +30,8 @@ def drop_repeated_source(html: str) -> str:
         return html
     kept = min(sentences, key=lambda sentence: sentence[1] == "map")
     html = _keep_only(kept, _FROM_GIT, html)
+    if len(set(map(str.strip, _GIT_COUNT.findall(html)))) > 1:  # of several clusters
+        return html
     has_map = any(sentence[1] == "map" for sentence in sentences)
     return _keep_only(None if has_map else _GIT_COUNT.search(html), _GIT_COUNT, html)
 

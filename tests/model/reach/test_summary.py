@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from kubefolio.cli.try_ import show_exposure
 from kubefolio.model.applications import applications
 from tests.model.manifests import deployment, service
@@ -25,3 +27,12 @@ def test_the_columns_are_the_areas_of_the_map(capsys):
     assert {row.rindex(" ") + 1 for row in rows} == {headings.index("No exposure")}
     areas = re.findall(r'<h3>([^<]*)<span class="vh">.*?<b>(.)</b>', str(render(facts, SITE)))
     assert set(areas) == {("With a route or open port", "1"), ("No exposure found", "3")}
+
+
+@pytest.mark.parametrize(
+    ("columns", "shown"), [("120", "a-long-name-of-thirty-letters\n"), ("20", "a-long-name-of-thirty-…\n")]
+)
+def test_a_long_name_is_whole_or_says_that_it_is_cut(capsys, monkeypatch, columns, shown):
+    monkeypatch.setenv("COLUMNS", columns)
+    show_exposure(applications(cluster(deployment("a-long-name-of-thirty-letters/a-long-name-of-thirty-letters"))))
+    assert shown in capsys.readouterr().out

@@ -168,7 +168,7 @@ def list_deployment_details(application: Application) -> Iterator[Detail]:
         yield from _list_controller_details(application.gitops)
     if declared:
         yield Detail(tr("Declared in"), declared.place)
-        for unknown in declared.application.unknown:
+        for unknown in dict.fromkeys(declared.application.unknown):  # without their paths, two may read the same
             yield Detail(tr("Not known from Git"), unknown)
 
 
