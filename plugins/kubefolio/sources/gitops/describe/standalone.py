@@ -164,7 +164,8 @@ class _Reader:
             rest = [obj for obj in rest if obj.kind in get_args(ClassKind)]  # other folders use these
         if rest:
             shared = Obj({"metadata": {"name": "shared"}}, *rest[0].place)
-            applications.append(declare_manifests(shared, Build(rest), self._delivery, listed=False))
+            leftovers = Build(rest, paths={obj.file for obj in rest})
+            applications.append(declare_manifests(shared, leftovers, self._delivery, listed=False))
         return applications
 
     def _declare(self, group: Group, build: Build) -> DeclaredApplication:

@@ -15,16 +15,19 @@
    of the applications or clusters.
 8. An Application that was exported from a cluster, with its status, is no root if its file has several, or if the
    repository has it without a status too. That's unless all are exports.
+9. A folder of loose Applications is an old copy if an app of apps in the same environment deploys most of them under
+   the same name and to the same cluster. Only one of each can exist, and Argo CD would overwrite the loose one.
 """
 
 import posixpath
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.facts.delivery import REMOTE
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.software import plain
 from kubefolio.facts.stages import HOMES
@@ -35,7 +38,7 @@ from kubefolio.sources.gitops.files.folders import is_retired_path, is_trial_pat
 from kubefolio.sources.gitops.files.repository import ARGO, YAML, Build, Obj, Repo
 from kubefolio.sources.gitops.follow import environments
 from kubefolio.sources.gitops.follow.argocd import sources_of
-from kubefolio.sources.gitops.follow.delivery import Delivery, Node, deliveries
+from kubefolio.sources.gitops.follow.delivery import Delivery, Node, deliveries, name_destination
 from kubefolio.sources.gitops.follow.environments import TEMPORARY, Start
 from kubefolio.sources.gitops.follow.flux import BOOTSTRAPPED
 from kubefolio.sources.gitops.follow.flux_instances import list_synced
@@ -203,6 +206,14 @@ def _find_child_folders(by_folder: dict[str, list[Start]]) -> set[str | None]:
     return {child for parent, child in deploys if child != parent and (child, parent) not in deploys}
 
 
+def _identify_in(environment: str, obj: Obj) -> tuple[str, ...]:
+    """Return what's equal for Applications of which only one can exist."""
+    server = string(dotted(obj.spec, "destination.server"))
+    destination = name_destination(obj)
+    cluster = server if destination == REMOTE else destination
+    return environment, _find_cluster_folder(obj.file), cluster, *obj.identity
+
+
 class Roots:
     """Finds the roots: the Argo CD and Flux objects that were applied by hand, and that deploy everything else."""
 
@@ -212,7 +223,8 @@ class Roots:
         self._bootstrapped_clusters: set[str] = set()
         self._awaited: set[str] = set()
         """The names of the Kustomizations that a bootstrap Kustomization has in its `dependsOn`."""
-        self.commented_out: set[str] = set()
+        self.commented_out = defaultdict[str, set[str]](set)
+        """For each file or folder, the folders whose kustomizations comment it out."""
         self.patch_files = self.fragments()
         self.written = [obj for obj in deliveries(written) if obj.file not in self.patch_files and is_complete(obj)]
         self._instances = {obj.place for obj in written if obj.kind == "FluxInstance"}
@@ -237,7 +249,9 @@ class Roots:
                 continue
             patch_files |= patches
             entries = self.repo.file(file).commented_out if file else []
-            self.commented_out |= {target for name in entries if (target := join(folder, name)) and target != folder}
+            for name in entries:
+                if (target := join(folder, name)) and target != folder:
+                    self.commented_out[target].add(folder)
         return patch_files
 
     def entry(self, path: str) -> list[Start] | None:
@@ -304,11 +318,31 @@ class Roots:
         of_other_clusters = self._find_unapplied_syncs(tops, root_places)
         in_charts = {start.obj.place for start in candidates.from_charts}
         by_hand = (self.as_applied(place, by_place[place]) for place in root_places if place not in in_charts)
-        return [
+        starts = [
             *chain.from_iterable(by_hand),
             *(start for start in candidates.from_charts if start.obj.place in root_places),
             *(Start(obj, obj.file) for obj in of_operator if obj.file in of_other_clusters),
         ]
+        old_copies = self._find_old_copies(starts)
+        return [start for start in starts if start.obj.place not in old_copies]
+
+    def _find_old_copies(self, starts: list[Start]) -> set[Place]:
+        """Return the loose Applications of step 9."""
+        loose = defaultdict[tuple[str, str], list[Obj]](list)
+        managed: set[tuple[str, ...]] = set()
+        for start in environments.labelled(starts):
+            if start.obj.kind != "Application":
+                continue
+            children = self.delivery.node(start.obj).children
+            managed.update(_identify_in(start.environment, child) for child in children)
+            if not children:
+                loose[start.environment, posixpath.dirname(start.obj.file)].append(start.obj)
+        old_copies: set[Place] = set()
+        for (environment, _), applications in loose.items():
+            copies = [obj for obj in applications if _identify_in(environment, obj) in managed]
+            if len(copies) > 1 and len(copies) > len(applications) - len(copies):
+                old_copies.update(obj.place for obj in applications)
+        return old_copies
 
     def _list_outside_archives(self) -> list[Obj]:
         """Return the Argo CD and Flux objects that are neither in a retired folder nor in a catalogue to pick from."""
@@ -355,7 +389,14 @@ class Roots:
         return set(map(self.delivery.flux.folder, instances)) - applied - above_bootstraps
 
     def _is_commented_out(self, obj: Obj) -> bool:
-        return any(f"{obj.file}/".startswith(f"{path}/") for path in self.commented_out)
+        """Return whether a kustomization comments an object out, and doesn't include it by another line."""
+        for path, folders in self.commented_out.items():
+            if f"{obj.file}/".startswith(f"{path}/") and not all(self._includes(folder, obj) for folder in folders):
+                return True
+        return False
+
+    def _includes(self, folder: str, obj: Obj) -> bool:
+        return any(built.place == obj.place for built in self.delivery.kustomize.build(folder).objects)
 
     def _may_apply_own_folder(self, obj: Obj) -> bool:
         """Return whether an object is a Flux Kustomization that may apply a folder of this repository."""
