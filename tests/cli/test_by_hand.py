@@ -19,7 +19,7 @@ from tests.privacy import public
 from tests.rendering.pages.test_repository_pages import words
 from tests.scenarios import SITE
 from tests.sources.gitops.conftest import write
-from tests.sources.gitops.manifests import application, kustomization, of_chart, release
+from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart, release
 from tests.sources.gitops.test_by_hand import DEPLOYED, GATEWAY, HELMFILE, inflating, workload
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -193,3 +193,18 @@ def test_the_diagrams_of_two_clusters_keep_their_own_counts():
     caption = '<span data-git-count>{} applications.</span> <span data-from-git="diagram">From Git.</span> '
     assert words(drop_repeated_source(caption.format(3) * 2)).count("applications") == 1
     assert words(drop_repeated_source(caption.format(3) + caption.format(5))).count("applications") == 2
+
+
+@pytest.mark.parametrize(
+    ("hide", "shown"), [("", {"sealed-secrets", "reloader"}), ("zorblax", set()), ("sealed-secrets", {"reloader"})]
+)
+def test_the_platform_has_each_chart_of_a_bundle_unless_it_is_hidden(tmp_path, hide, shown):
+    wanted = ("sealed-secrets", "reloader", "kagent-crds")
+    charts = ", ".join(f"{{name: {name}, version: 1.2.3, repository: 'https://charts.example.org'}}" for name in wanted)
+    files = {
+        "argocd/zorblax.yaml": application("zorblax", in_folder("bundle")),
+        "bundle/Chart.yaml": f"apiVersion: v2\nname: bundle\nversion: 0.1.0\ndependencies: [{charts}]\n",
+    }
+    names = Choice(others="publish", hide=tuple(hide.split()))
+    facts = public(read(write(tmp_path / "lab", DEPLOYED | files)), software="publish", names=names)
+    assert find_software(World(facts, SITE)).keys() & {*wanted, "kagent"} == shown

@@ -25,7 +25,7 @@ PLATFORM_LAYERS = {
         mark("Status page"): "gatus uptime-kuma",
     },
     mark("Security"): {
-        mark("Sign-in"): "authelia authentik kanidm keycloak pocket-id pomerium zitadel",
+        mark("Sign-in"): "authelia authentik kanidm keycloak pocket-id pocket-id-operator pomerium zitadel",
         mark("Certificates"): "cert-manager step-ca",
         mark("Secrets"): "external-secrets infisical openbao sealed-secrets sops-secrets-operator vault",
         mark("Policies"): "gatekeeper kubewarden kyverno",
@@ -35,7 +35,7 @@ PLATFORM_LAYERS = {
     mark("Data"): {
         mark("Storage"): "longhorn rook-ceph ceph ceph-csi openebs piraeus portworx topolvm democratic-csi "
         "csi-driver-nfs nfs-subdir-external-provisioner local-path-provisioner aws-ebs-csi-driver aws-efs-csi-driver "
-        "azure-disk-csi hcloud-csi proxmox-csi synology-csi truenas-csi vsphere-csi",
+        "azure-disk-csi hcloud-csi proxmox-csi qnap-csi synology-csi truenas-csi vsphere-csi",
         mark("Databases"): "cloudnative-pg crunchy-postgres-operator postgres-operator stackgres mariadb-operator "
         "mongodb-operator pxc-operator clickhouse-operator cockroachdb eck-operator",
         mark("Backups"): "velero volsync k8up kasten kopiur",

@@ -2,11 +2,12 @@
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
+from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image, repository_path
 from kubefolio.facts.kinship import (
@@ -17,12 +18,15 @@ from kubefolio.facts.kinship import (
     is_companion,
     is_similar_name,
     list_prefixes,
+    list_runs,
     name_with_maker,
 )
 from kubefolio.facts.merge import seen
 from kubefolio.facts.recognised import Identity
 from kubefolio.facts.software import ONLY_DEFINITIONS, Software, find_known
 from kubefolio.model.draft import Draft
+from kubefolio.model.layers import LAYER_OF
+from kubefolio.model.selection import selects
 from kubefolio.model.software import SoftwareCatalogue, plain, software_catalogue
 from kubefolio.model.unlisted import UnlistedSoftware, find_publisher, name_unlisted, name_web_server
 from kubefolio.model.version import list_charts, list_telling_images
@@ -164,7 +168,38 @@ def _find_listed(draft: Draft, facts: FactSet, shared_prefixes: set[str]) -> Sof
     is_confirmed = images or catalogue.is_stated(draft.name)
     if software and not is_confirmed and _has_only_other_jobs(draft, software, catalogue):
         return None
+    if software and not catalogue.is_stated(draft.name):
+        return _find_served_instead(draft, software, catalogue) or software
     return software
+
+
+def _find_served_instead(draft: Draft, software: Software, catalogue: SoftwareCatalogue) -> Software | None:
+    """Return the product behind an application's routes, if only a chart beside it speaks for `software`.
+
+    So `dns` is the Pi-hole that it serves, although it has the chart of ExternalDNS too. Both must be in one layer of
+    the platform: a test page beside Traefik's chart doesn't say what `ingress` is.
+    """
+    layer = LAYER_OF.get(software.id)
+    if not (layer and draft.routes) or software.id.endswith("stack"):
+        return None
+    if not any(catalogue.is_chart_of(chart.name, software) for chart in list_charts(draft)):
+        return None
+    if any(catalogue.by_name.get(plain(run)) is software for run in list_runs(draft.name)):
+        return None
+    served = {catalogue.of_image(image) for image in _list_served_images(draft)}
+    product = served.pop() if len(served) == 1 else None
+    return product if product and LAYER_OF.get(product.id) == layer else None
+
+
+def _list_served_images(draft: Draft) -> Iterator[str]:
+    """Yield the images that an application's routes lead to, among the workloads that Git has outside of charts."""
+    details = draft.declared.application.details if draft.declared else ()
+    backends = {backend for route in draft.routes for backend in route.backends}
+    for manifests in details:
+        services = [each for each in manifests.services if Backend(each.namespace, each.name) in backends]
+        for workload in (*manifests.deployments, *manifests.stateful_sets):
+            if not workload.tracking.chart and any(selects(service, workload) for service in services):
+                yield from (container.image for container in workload.containers)
 
 
 def _awaits_its_program(draft: Draft) -> bool:

@@ -20,6 +20,7 @@ from kubefolio.facts.kinship import (
     list_runs,
 )
 from kubefolio.facts.merge import seen
+from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import TABLE, Software, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
 
@@ -172,6 +173,14 @@ class SoftwareCatalogue:
         if mirrored := parse_image(image).name.partition(MIRRORED)[2]:
             return self.by_name.get(plain(mirrored.removeprefix("library-")))
         return None
+
+    def of_remote_chart(self, chart: Chart) -> Software | None:
+        """Return the software that a published chart is certain to run, which one of CRDs or an everyday name isn't."""
+        name = chart.name.rpartition("/")[2]
+        is_published = bool(chart.repository) and not chart.repository.startswith("file:")
+        if not is_published or "crd" in name or _is_everyday(name):
+            return None
+        return self.by_name.get(plain(name))
 
     def find(
         self, name: str, charts: Iterable[str], images: Sequence[str], prefix: str = "", *, is_ordered: bool = False

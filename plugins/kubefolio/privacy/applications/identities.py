@@ -9,6 +9,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.recognised import Identity
 from kubefolio.model.applications import Application
+from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.software import our_software
 from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.model.verdict import Shown
@@ -33,7 +34,7 @@ def record_identities(facts: FactSet, show_name: _Show, show_image: _Show) -> tu
 
 
 def _list_identities(facts: FactSet, show_name: _Show, show_image: _Show) -> Iterator[Identity]:
-    """Yield one for each application of which a name or an image gets an alias, unless it has a namesake."""
+    """Yield one for each application that public facts wouldn't identify, as with aliases, unless it has a namesake."""
     every = list(list_applications([facts]))
     places = Counter((each.namespace, each.name, each.environments) for each in every)
     for application in every:
@@ -42,8 +43,18 @@ def _list_identities(facts: FactSet, show_name: _Show, show_image: _Show) -> Ite
         names += [chart.name for chart in application.charts]
         has_alias = any(show_name(name) != name for name in names)
         has_alias = has_alias or any(show_image(image) != image for image in application.images)
-        if has_alias and places[application.namespace, application.name, application.environments] == 1:
+        is_unique = places[application.namespace, application.name, application.environments] == 1
+        if is_unique and (has_alias or _has_chart_of_peer(application)):
             yield _identify(application)
+
+
+def _has_chart_of_peer(application: Application) -> bool:
+    """Return whether a chart suggests other software of its layer. Public facts lack the workloads that decided."""
+    software = application.software
+    if software is None or software.id not in LAYER_OF:
+        return False
+    others = filter(None, map(our_software().of_remote_chart, application.charts))
+    return any(other.id != software.id and LAYER_OF.get(other.id) == LAYER_OF[software.id] for other in others)
 
 
 def _identify(application: Application) -> Identity:

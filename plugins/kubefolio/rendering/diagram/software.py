@@ -77,6 +77,7 @@ def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None
             yield application.software, application, application.version
     if not world.has_cluster:  # else its workloads show it
         yield from ((controller, None, "") for controller in _list_controllers(world))
+        yield from _list_further_charts(world)
     for workload in seen(*(getattr(world.facts, field) for field in WORKLOAD_FIELDS)):
         owner = owners.get(id(workload))
         if owner in world.hidden or is_hidden(workload.name, workload.namespace) or not _is_running(workload):
@@ -86,6 +87,17 @@ def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None
             software = software and reword(software, world.facts)
             if software and not _is_main(software, owner):
                 yield software, owner, parse_image(container.image).tag
+
+
+def _list_further_charts(world: World) -> Iterator[tuple[Software, Application, str]]:
+    """Yield the other software that applications install by chart, like Sealed Secrets in a chart of several tools."""
+    catalogue = software_catalogue(world.facts)
+    for application in need(world.applications):
+        for chart in application.charts:
+            software = catalogue.of_remote_chart(chart)
+            software = software and reword(software, world.facts)
+            if software and not _is_main(software, application):
+                yield software, application, ""
 
 
 def _list_controllers(world: World) -> Iterator[Software]:
