@@ -53,6 +53,7 @@ limit: more than we read; invalid: the API server would refuse it; route: it lea
 
 
 FLUX_ITSELF = "Flux"
+MISSING_PATH = "its path isn't in the repository"
 
 
 class Unread(msgspec.Struct, frozen=True):

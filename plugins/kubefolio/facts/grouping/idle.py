@@ -14,7 +14,8 @@ _GROUPS_OF_SETTINGS = re.compile(
 )
 _KINDS_OF_SETTINGS = re.compile(
     r"(?:Route|HTTPProxy|(?<!Cluster)Policy|Secret|SecretStore|AppProject|IPAddressPool|Advertisement"
-    r"|(?:Service|Pod)(?:Monitor|Scrape)|(?:Prometheus|VM)Rule|GrafanaDashboard)$"
+    r"|(?:Service|Pod)(?:Monitor|Scrape)|(?:Prometheus|VM)Rule|GrafanaDashboard"
+    r"|AlertmanagerConfig|ScrapeConfig|^(?:VM)?Probe)$"
 )
 """Endings of kinds. Operators run pods for NVIDIA's ClusterPolicy, and for Kepler's PowerMonitor."""
 

@@ -26,6 +26,7 @@ from kubefolio.rendering.pages.applications.rows import Filter, Row, build_row, 
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.exposure import name_zone, place_applications
 from kubefolio.rendering.pages.lists.view import list_tabs
+from kubefolio.rendering.pages.miscounts import render_miscounts
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.rendering.pages.undeployed import render_undeployed
 
@@ -131,6 +132,9 @@ def _build_page(
     is_whole = address == APPLICATIONS
     hidden = world.hidden if is_whole else ()
     left_out = dict(_list_unknown_columns(world, applications))
+    git_notices = ""
+    if is_whole and not world.has_cluster:
+        git_notices = render_undeployed(world, address) + render_miscounts(world.facts)
     view = ListView(
         title=title,
         back="" if is_whole else relative(address, APPLICATIONS),
@@ -149,7 +153,7 @@ def _build_page(
         teams=teams,
         unread_notice=world.unread_notice,
         is_partly_read=world.is_partly_read,
-        undeployed_notice=render_undeployed(world, address) if is_whole and not world.has_cluster else "",
+        undeployed_notice=git_notices,
         guesses=count_guesses(world.conditions),
         downloads=[relative(address, path) for path in list_files(world) if is_whole],
         usage=[row.usage for row in rows if row.usage],

@@ -22,6 +22,7 @@ from kubefolio.sources.gitops.files.repository import NO_PATH, OTHER_REPOSITORY,
 from kubefolio.sources.gitops.follow.delivery import Delivery, Node
 from kubefolio.sources.gitops.follow.repeats import without_repeats
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
+from kubefolio.sources.gitops.render.operated import is_lasting_program
 
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
 """Charts that only create other objects from their values, and run no software."""
@@ -108,7 +109,8 @@ def _is_application(node: Node, unit: DeclaredApplication) -> bool:
     if node.children or is_collection(unit.name):
         return False
     holds_secrets = unit.name.endswith("secrets") and not is_product(unit.name, ())
-    return bool(unit.images) or (is_remote(unit) and not holds_secrets)
+    has_program = bool(unit.images) or any(map(is_lasting_program, node.build.objects))
+    return has_program or (is_remote(unit) and not holds_secrets)
 
 
 def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:

@@ -18,8 +18,8 @@ from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
+from kubefolio.facts.repository import MISSING_PATH, Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.repository import OTHER_REPOSITORY as OTHER_REPOSITORY  # noqa: PLC0414
-from kubefolio.facts.repository import Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import Body, dotted, mapping, nested, string, text
 from kubefolio.sources.gitops.files import documents
@@ -92,7 +92,7 @@ class Obj:
 MAX_OBJECTS = 20_000
 WORK_PER_OBJECT = 8
 TOO_MANY = f"it renders to more than {MAX_OBJECTS} objects. The rest is left out"
-NO_PATH = "its path isn't in the repository"
+NO_PATH = MISSING_PATH
 NO_RESOURCE = "a resource isn't in the repository"
 NO_INPUTS = "its inputs aren't in Git"
 NO_JSONNET = "Jsonnet isn't supported"

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from kubefolio.facts.grouping.idle import is_setting
 from kubefolio.facts.grouping.operated import OPERATED, Operated
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string
@@ -10,9 +11,13 @@ from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _IMAGE_PATHS = ("imageName", "image", "baseImage", "dockerImage", "kubernetesConfig.image", "image.repository")
 _IMAGE_PARTS = ("image.repository", "image.tag")
-_PROGRAM_PATHS = ("image", "env", "template.spec.containers", "podTemplate.spec.containers", "workflowSpec")
+_PROGRAM_PATHS = (
+    "image", "env", "deployment.image", "template.spec.containers", "podTemplate.spec.containers", "workflowSpec",
+)  # fmt: skip
 _NOT_LASTING = ("Template", "Job", "Run")
 """Endings of custom kinds whose pods run once or only on demand, as in WorkflowTemplate or PipelineRun."""
+_OF_OTHERS = ("Parameters", "Config", "Configuration", "Class")
+"""Endings of custom kinds that set the image or variables of pods which another object starts."""
 
 
 def find_operator(obj: Obj) -> Operated | None:
@@ -25,6 +30,12 @@ def describes_program(obj: Obj) -> bool:
     if obj.is_delivery or "." not in obj.group:
         return False
     return bool(find_operator(obj)) or any(dotted(obj.spec, path) for path in _PROGRAM_PATHS)
+
+
+def is_lasting_program(obj: Obj) -> bool:
+    """Return whether a custom resource describes a program that runs by itself, unlike a template or a single run."""
+    is_for_others = obj.kind.endswith(_OF_OTHERS) or is_setting(obj.group, obj.kind)
+    return describes_program(obj) and not (is_for_others or obj.kind.endswith(_NOT_LASTING))
 
 
 def read_own_pod(obj: Obj) -> Body:
