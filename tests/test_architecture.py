@@ -134,11 +134,12 @@ def test_rendering_reads_no_tools_field() -> None:
     of_kubernetes = (integrations.kubernetes.INTEGRATION, integrations.metrics_server.INTEGRATION)  # metrics.k8s.io
     tools = [tool for tool in integrations.INTEGRATIONS if tool not in of_kubernetes]
     fields = "|".join(kind.field for tool in tools for kind in tool.kinds)
-    reading = re.compile(rf"""facts(?:\.|, \(?["'])({fields})\b""")
+    reading = re.compile(rf"""(?<!kubefolio\.)facts(?:\.|, \(?["'])({fields})\b""")
     assert reading.findall("seen(world.facts.longhorn_nodes), getattr(facts, 'backups')") == [
         "longhorn_nodes",
         "backups",
     ]
+    assert reading.findall("from kubefolio.facts.backups import Store") == []
     files = [file for file in (PACKAGE / "rendering").rglob("*") if file.suffix in (".py", ".j2")]
     read = [(name_of(file), field) for file in files for field in reading.findall(file.read_text("utf-8"))]
     assert read == [], "let the integration yield evidence, and the model make the verdict"
