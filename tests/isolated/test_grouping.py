@@ -56,7 +56,7 @@ def app_of_apps_with_routes_apart(url):
         "wiki/all.yaml": program("/wiki", "acme/wiki:2.5.0", size=4),
         "routes/all.yaml": route("/front", wiki="wiki"),
     }
-    expected = {"wiki": ("2.5.0", "wiki", [4]), "routes": ("", "", [])}
+    expected = {"wiki": ("2.5.0", "wiki", [4])}
     return build_application("root", url, "root", namespace="argocd"), files, expected
 
 

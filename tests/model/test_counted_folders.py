@@ -2,6 +2,7 @@
 
 import pytest
 
+from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications, list_apart
 from kubefolio.model.grouping.miscounts import list_rival_folders, list_undecided
@@ -11,6 +12,7 @@ from kubefolio.rendering.pages.miscounts import render_miscounts
 from kubefolio.sources.gitops.reader import GitopsSettings, read
 from tests.model.manifests import thing
 from tests.model.programs import program, route
+from tests.model.running import argo_application
 from tests.privacy import public
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
@@ -131,3 +133,9 @@ def test_a_chart_does_not_outweigh_its_peer_behind_the_route(reading, name, char
     (only,) = applications(facts)
     assert only.software.id == expected
     assert [our_software().of_remote_chart(each).id for each in only.charts] == [chart]
+
+
+@pytest.mark.parametrize(("sync", "count"), [({"revision": "a" * 40}, 0), ({}, 1)], ids=["rendered", "trimmed"])
+def test_an_application_without_a_list_of_objects_is_only_empty_if_argo_cd_has_rendered_it(sync, count):
+    unit = argo_application(status={"resources": None, "sync": {"status": "Synced", **sync}})
+    assert len(applications(read_objects([unit]))) == count

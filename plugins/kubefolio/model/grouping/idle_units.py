@@ -97,7 +97,10 @@ def _lists_all_objects(unit: GitopsApplication) -> bool:
     if unit.kind != "Application":
         return bool(unit.objects)
     # If Argo CD can't render the source, its status is Unknown, and it only lists what's left in the cluster.
-    return unit.sync == "Synced" or (unit.sync == "OutOfSync" and bool(unit.objects))
+    if unit.objects:
+        return unit.sync in ("Synced", "OutOfSync")
+    # No list means no objects only if the status names the commit that was rendered. A dump may have been trimmed.
+    return unit.sync == "Synced" and bool(unit.revision)
 
 
 class _Users:
