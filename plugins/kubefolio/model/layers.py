@@ -9,7 +9,7 @@ PLATFORM_LAYERS = {
         "GitOps": "argo-cd flux",
         mark("Gradual releases"): "argo-rollouts flagger kargo spinnaker",
         mark("Pipelines"): "actions-runner-controller argo-workflows drone forgejo-runner gitea-runner gitlab-runner "
-        "jenkins tekton woodpecker",
+        "jenkins tekton woodpecker argo-events",
         mark("Infrastructure as code"): "atlantis cluster-api crossplane tofu-controller",
         mark("Image registry"): "docker-registry harbor quay zot",
         mark("Updates"): "argocd-image-updater renovate system-upgrade-controller tuppr",
@@ -18,7 +18,7 @@ PLATFORM_LAYERS = {
     mark("Observability"): {
         mark("Metrics"): "prometheus kube-prometheus-stack victoria-metrics victoria-metrics-k8s-stack mimir thanos",
         mark("Dashboards"): "grafana kibana perses",
-        mark("Logs"): "loki victoria-logs graylog fluent-bit fluentd vector-dev",
+        mark("Logs"): "loki victoria-logs graylog fluent-bit fluentd vector-dev alloy",
         mark("Traces"): "tempo jaeger victoria-traces zipkin",
         mark("Alerts"): "alertmanager",
         mark("Monitoring"): "datadog dynatrace netdata newrelic openobserve opentelemetry-collector signoz zabbix",
@@ -27,7 +27,8 @@ PLATFORM_LAYERS = {
     mark("Security"): {
         mark("Sign-in"): "authelia authentik kanidm keycloak pocket-id pocket-id-operator pomerium zitadel",
         mark("Certificates"): "cert-manager step-ca",
-        mark("Secrets"): "external-secrets infisical openbao sealed-secrets sops-secrets-operator vault",
+        mark("Secrets"): "external-secrets infisical openbao sealed-secrets sops-secrets-operator vault "
+        "onepassword-connect",
         mark("Policies"): "gatekeeper kubewarden kyverno",
         mark("Threat detection"): "crowdsec falco neuvector stackrox tetragon wazuh",
         mark("Security scans"): "kubescape trivy-operator",
@@ -37,7 +38,7 @@ PLATFORM_LAYERS = {
         "csi-driver-nfs nfs-subdir-external-provisioner local-path-provisioner aws-ebs-csi-driver aws-efs-csi-driver "
         "azure-disk-csi hcloud-csi proxmox-csi qnap-csi synology-csi truenas-csi vsphere-csi",
         mark("Databases"): "cloudnative-pg crunchy-postgres-operator postgres-operator stackgres mariadb-operator "
-        "mongodb-operator pxc-operator clickhouse-operator cockroachdb eck-operator",
+        "mongodb-operator pxc-operator clickhouse-operator cockroachdb eck-operator dragonfly-operator",
         mark("Backups"): "velero volsync k8up kasten kopiur",
         mark("Object storage"): "garage minio rustfs seaweedfs",
         mark("Messaging"): "kafka nats rabbitmq redpanda strimzi",
