@@ -54,7 +54,10 @@ PLATFORM_LAYERS = {
         "DNS": "external-dns adguard-home blocky pihole technitium",
     },
 }
-"""Layer, from the top → purpose, the most telling first → IDs in the software catalogue."""
+"""Layer, from the top → purpose, the most telling first → IDs in the software catalogue.
+
+A new ID also belongs in `_ADDED_LATER` of `track_record`, because saved samples lack it.
+"""
 LAYER_OF = {
     software: layer
     for layer, purposes in PLATFORM_LAYERS.items()

@@ -32,6 +32,9 @@ _OF_AN_OPERATOR = "-instance"
 _MAX_DIGITS = 6
 _CHECKSUMS = 1000
 """Enough to tell a product's few charts apart, and too few to give a name away."""
+_ADDED_LATER = {"alloy", "argo-events", "dragonfly-operator", "onepassword-connect", "pocket-id-operator", "qnap-csi"}
+_SAMPLED = LAYER_OF.keys() - _ADDED_LATER
+"""The software that samples look for. A saved sample doesn't say that, so more would seem to begin with an upgrade."""
 
 
 def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bool] = lambda _: False) -> Sample:
@@ -44,7 +47,7 @@ def take_sample(facts: FactSet, day: date, is_hidden: Callable[[Application], bo
     is_in_doubt = any(problem.kind_of_problem in _UNREAD_FILES for problem in seen(facts.document_problems))
     for application in declared:
         software = application.software
-        if software is None or software.id not in LAYER_OF or is_hidden(application):
+        if software is None or software.id not in _SAMPLED or is_hidden(application):
             continue
         if _may_be_namesake(application, software):
             is_in_doubt = True
