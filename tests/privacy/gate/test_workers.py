@@ -24,7 +24,10 @@ def scan():
 ENDLESS = """
 while True:
     scan()
+    for page in pathlib.Path(sys.argv[1]).iterdir():
+        page.write_text(page.read_text() + "<p>Some text</p>" * 2000)
 """
+"""The pages grow, so that even a fast machine's workers come to last long enough to be seen at work."""
 WITH_A_THREAD = """
 import resource
 
