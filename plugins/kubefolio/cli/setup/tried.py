@@ -16,7 +16,7 @@ from kubefolio.facts.snapshot import PRIVATE_MODE
 _FILE = "tried-answers.json"
 
 
-class TriedAnswers(msgspec.Struct, frozen=True):
+class _TriedAnswers(msgspec.Struct, frozen=True):
     """What the owner said about one set of sources."""
 
     exposure: StatedExposure | None = None
@@ -25,11 +25,11 @@ class TriedAnswers(msgspec.Struct, frozen=True):
     """None if they weren't asked."""
 
 
-def recall_answers(sources: str) -> TriedAnswers:
+def recall_answers(sources: str) -> _TriedAnswers:
     """Return the answers that `try` last got about these sources."""
     with suppress(ValueError):  # an open quote
-        return _read_all().get(_identify(sources), TriedAnswers())
-    return TriedAnswers()
+        return _read_all().get(_identify(sources), _TriedAnswers())
+    return _TriedAnswers()
 
 
 def remember_answers(sources: str, **changes: object) -> None:
@@ -46,9 +46,9 @@ def forget_answer() -> None:
         (cache_folder() / _FILE).unlink()
 
 
-def _read_all() -> dict[str, TriedAnswers]:
+def _read_all() -> dict[str, _TriedAnswers]:
     with suppress(OSError, ValueError, msgspec.MsgspecError):
-        return msgspec.json.decode((cache_folder() / _FILE).read_bytes(), type=dict[str, TriedAnswers])
+        return msgspec.json.decode((cache_folder() / _FILE).read_bytes(), type=dict[str, _TriedAnswers])
     return {}
 
 

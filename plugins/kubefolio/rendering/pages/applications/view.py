@@ -51,7 +51,7 @@ class Team(NamedTuple):
     applications: int
 
 
-class ApartRow(NamedTuple):
+class _ApartRow(NamedTuple):
     """A unit that runs nothing."""
 
     name: str
@@ -99,7 +99,7 @@ class ListView:
     left_out: Sequence[Grounds] = ()
     """The columns that would say "Not known" for nearly all, and how to fill them."""
     tabs: Sequence[Link] = ()
-    apart: Sequence[ApartRow] = ()
+    apart: Sequence[_ApartRow] = ()
     is_partly_read: bool = False
     undeployed_notice: str = ""
 
@@ -168,12 +168,12 @@ def _build_page(
     return Page(address, "applications/page.md.j2", title, description, view, NEEDS)
 
 
-def _describe_apart(world: World, unit: Application, address: str) -> ApartRow:
+def _describe_apart(world: World, unit: Application, address: str) -> _ApartRow:
     condition = world.conditions[unit]
     remarks = [condition.why]
     if unit in list_exposed_apart(world.facts):
         remarks.append(tr("Reachable from: {zone}", zone=name_zone(world.site, unit.zone)))
-    return ApartRow(
+    return _ApartRow(
         name=unit.short_name,
         link=relative(address, world.application_pages[unit]) if unit.has_page else "",
         namespace=world.site.labels.of_namespace(unit.namespace),
