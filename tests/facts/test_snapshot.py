@@ -64,7 +64,8 @@ def test_one_more_fact_adds_one_line() -> None:
 
 
 def test_fields_have_the_order_of_the_type() -> None:
-    assert tuple(json.loads(encode_snapshot(scenario("healthy")))) == FactSet.__struct_fields__
+    written = tuple(field for field in FactSet.__struct_fields__ if field != "named_kinds")  # only if there are any
+    assert tuple(json.loads(encode_snapshot(scenario("healthy")))) == written
 
 
 def test_missing_and_empty_stay_different() -> None:

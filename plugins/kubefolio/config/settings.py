@@ -15,6 +15,7 @@ from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.grouping.corrections import StatedApplications
+from kubefolio.facts.kind_names import check_entry
 from kubefolio.facts.software import Software
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import Decisions
@@ -47,6 +48,9 @@ def _check_prefix(prefix: str) -> str:
     if not _PREFIX.fullmatch(prefix):
         raise ValueError("must be a folder of the site, like cluster/")
     return prefix
+
+
+_KindEntry = Annotated[str, checked_by(check_entry), msgspec.Meta(examples=["virtualmachines.kubevirt.io"])]
 
 
 class SourcesSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -92,6 +96,8 @@ class ClusterSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Replaces the site's `dependencies` for this cluster."""
     applications: StatedApplications | None = None
     """Replaces the site's `applications` for this cluster."""
+    kinds: tuple[_KindEntry, ...] | None = None
+    """Replaces the site's `kinds` for this cluster."""
 
 
 class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -171,6 +177,8 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Files in docs/ that only the private site has: a pattern on each line, as in MkDocs' `exclude_docs`."""
     default_target: bool = True
     """Whether an availability that has no target in `portfolio.targets` is judged against 99.9%."""
+    kinds: tuple[_KindEntry, ...] = ()
+    """Custom resources to list on the private site and to count, each by the name of its CRD."""
     cluster_names: tuple[str, ...] = ()
     """No option: in the settings for one of several clusters, its name and then those of the others."""
 
@@ -210,6 +218,7 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
             backups=cluster.backups or self.backups,
             dependencies=cluster.dependencies or self.dependencies,
             applications=cluster.applications or self.applications,
+            kinds=self.kinds if cluster.kinds is None else cluster.kinds,
         )
 
 

@@ -169,7 +169,8 @@ def collect(shown: Iterable[FactSet], group: Callable[[Mark, str], str]) -> Foun
 
     for facts in shown:
         for mark, place, texts in list_columns(facts, name_nodes(note_node)):
-            if ".details." in place:  # no public page has these, so they make no name or host private
+            # No public page has these, so they make no name or host private.
+            if ".details." in place or place.startswith(("named_kinds.rows", "named_kinds.columns")):
                 continue
             if name := group(mark, place):
                 places = collected[name]
