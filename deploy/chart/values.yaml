@@ -43,6 +43,8 @@ gitops: ""
 prometheus: ""
 # The URLs of sources.kubernetes.tunnels in mkdocs.yml, so that the network policy allows them.
 tunnels: []
+# Custom resources that the role may also list: `kinds` in mkdocs.yml. A collector without `site` reads these.
+kinds: []
 
 collector:
   # What your site calls this cluster.

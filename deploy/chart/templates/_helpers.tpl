@@ -77,6 +77,21 @@ resources:
 {{ include "kubefolio.git" . }}
 {{- end }}
 
+{{- /* The value `kinds` as JSON. It's checked here, since Helm can be told to skip the schema. */}}
+{{- define "kubefolio.kinds" -}}
+{{- $kinds := .Values.kinds | default list | toStrings | uniq | sortAlpha }}
+{{- $label := "[a-z0-9]([a-z0-9-]*[a-z0-9])?" }}
+{{- $builtIn := .Files.Get "built-in-groups.txt" | trim | splitList "\n" | last }}
+{{- range $kinds }}
+  {{- if not (regexMatch (printf "^%s([.]%s){2,}$" $label $label) .) }}
+    {{- fail (printf "kinds: %q isn't the name of a CRD, like virtualmachines.kubevirt.io. Correct it" .) }}
+  {{- else if regexMatch (printf "^[^.]+[.](v[0-9]+((alpha|beta)[0-9]+)?[.])?(%s)$" $builtIn) . }}
+    {{- fail (printf "kinds: %s is built into Kubernetes, and only custom resources can be named. Remove it" .) }}
+  {{- end }}
+{{- end }}
+{{- toJson $kinds }}
+{{- end }}
+
 {{- /* Git asks when the server does; the password is never an argument, nor in the address. */}}
 {{- define "kubefolio.git" -}}
 - name: GIT_CONFIG_COUNT

@@ -14,6 +14,12 @@ metadata:
 data:
   public.yml: |
     {{- toYaml .Values.collector.public | nindent 4 }}
+  {{- if .Values.kinds }}
+  mkdocs.yml: |
+    plugins:
+      - kubefolio:
+          kinds: {{ include "kubefolio.kinds" . }}
+  {{- end }}
 ---
 {{- else if .Values.collector.public }}
   {{- fail "collector.public: with collector.site, the site's public.yml decides. Remove one of the two" }}

@@ -16,6 +16,12 @@ metadata:
     {{- include "kubefolio.labels" . | nindent 4 }}
 rules:
   {{- .Files.Get "rules.yaml" | nindent 2 }}
+  {{- range include "kubefolio.kinds" . | fromJsonArray }}
+  {{- $parts := splitn "." 2 . }}
+  - apiGroups: [{{ $parts._1 | quote }}]
+    resources: [{{ $parts._0 | quote }}]
+    verbs: [list]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

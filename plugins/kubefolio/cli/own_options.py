@@ -13,12 +13,16 @@ import tomlkit
 import yaml
 
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.finding import INDENT, Finding
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides
+from kubefolio.core.yaml_nodes import list_pairs
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.scaffold.join import Edit
+
+_USUAL_COLUMN = 6
+"""Where the options of a plugin begin in MkDocs' manual."""
 
 
 def locate_sources(folder: Path, about: str) -> dict[str, str]:
@@ -62,14 +66,27 @@ def describe_edit(edit: Edit) -> Finding:
 
 
 def place_line(line: str) -> str:
-    """Return where a line of YAML belongs, and below that the line as it's written there."""
-    [(key, options)] = yaml.safe_load(line).items()
-    file = next((file for file, _ in find_options(CONFIG)), CONFIG)
+    """Return where a line of YAML belongs, and below that the line as it's written there.
+
+    On the screen, the line has the indentation of the site's other options, so that it can be copied whole.
+    """
+    [(key, value)] = yaml.safe_load(line).items()
+    file, options = next(find_options(CONFIG), (CONFIG, None))
     instead = f", in place of your '{key}'" if key in read_options(CONFIG) else ""
-    if file.suffix != ".toml":
-        return f"below {PLUGIN} in {file}{instead}:\n{line}"
-    header = re.search(rf"\[[\w.]*plugins\.{PLUGIN}\]", file.read_text("utf-8"))
-    place = f"right below {header[0]}" if header else f"into the braces of {PLUGIN}"
+    if file.suffix == ".toml":
+        header = re.search(rf"\[[\w.]*plugins\.{PLUGIN}\]", file.read_text("utf-8"))
+        place = f"right below {header[0]}" if header else f"into the braces of {PLUGIN}"
+        return f"{place} in {file}{instead}:\n{key} = {_format_toml(value)}"
+    if isinstance(options, yaml.MappingNode) and options.flow_style:
+        comma = "" if instead else ","
+        return f"into the braces of {PLUGIN} in {file}{instead or ', at their start'}:\n{line}{comma}"
+    column = next((name.start_mark.column for name, _ in list_pairs(options)), _USUAL_COLUMN)
+    return f"below {PLUGIN} in {file}{instead}:\n{' ' * (column - len(INDENT))}{line}"
+
+
+def _format_toml(value: dict[str, Any] | list[str]) -> str:
+    if isinstance(value, list):
+        return tomlkit.item(value).as_string()
     table = tomlkit.inline_table()
-    table.update(options)
-    return f"{place} in {file}{instead}:\n{key} = {table.as_string()}"
+    table.update(value)
+    return table.as_string()

@@ -12,7 +12,7 @@ _LABEL = r"[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
 _FULL_NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL}){{2,}}")
 """The group of a CRD always has a dot."""
 _VERSION = re.compile(r"v\d+(?:(?:alpha|beta)\d+)?")
-_BUILT_IN_GROUP = re.compile(
+BUILT_IN_GROUP = re.compile(
     r"core|apps|autoscaling|batch|extensions|policy"
     r"|(?:admissionregistration|apiextensions|apiregistration|authentication|authorization|rbac\.authorization"
     r"|certificates|coordination|discovery|events|networking|node|resource|scheduling|storage|storagemigration"
@@ -32,7 +32,7 @@ def check_entry(entry: str) -> str:
         raise ValueError("must be the name of a CRD, like virtualmachines.kubevirt.io. To see them: kubectl get crds")
     word, group = split_entry(entry)
     group = drop_version(group)
-    if _BUILT_IN_GROUP.fullmatch(group) or (not group and _BUILT_IN_KIND.fullmatch(word)):
+    if BUILT_IN_GROUP.fullmatch(group) or (not group and _BUILT_IN_KIND.fullmatch(word)):
         raise ValueError(f"{entry} is built into Kubernetes, and only custom resources can be named. Remove it")
     return entry
 
@@ -43,7 +43,7 @@ def split_entry(entry: str) -> tuple[str, str]:
         word, _, group = entry.lower().partition(".")
         return word, group
     parts = [part for part in entry.lower().split("/") if part and not _VERSION.fullmatch(part)]
-    group = next((part for part in parts if "." in part or _BUILT_IN_GROUP.fullmatch(part)), "")
+    group = next((part for part in parts if "." in part or BUILT_IN_GROUP.fullmatch(part)), "")
     return next((part for part in parts if part != group), ""), group
 
 

@@ -27,6 +27,7 @@ from kubefolio.cli.deploy.files import (
     has_plain_snapshot,
     read_mode,
 )
+from kubefolio.cli.deploy.kinds import check_kinds
 from kubefolio.cli.deploy.online import check_online, find_pages_url
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline
 from kubefolio.cli.deploy.secret import add_secret_step
@@ -153,6 +154,7 @@ def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
     unsafe = [finding for finding in examine_histories(settings) if finding.next]
     for finding in check_files(settings):  # an error holds back the command that would commit it
         yield replace(finding, level="error") if finding in unsafe else finding
+    yield from check_kinds(settings)
     yield from check_pipeline(way)
     if way == "own" or read_record().has_own_pipeline:
         yield from check_own_pipeline(settings)

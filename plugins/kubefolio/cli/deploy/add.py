@@ -23,6 +23,7 @@ from kubefolio.cli.deploy.files import (
     find_way,
     find_way_of_ci,
 )
+from kubefolio.cli.deploy.kinds import check_kinds
 from kubefolio.cli.deploy.offer_collector import choose_collector, mention_collector
 from kubefolio.cli.deploy.own_pipeline import find_mistakes, show_recipe, warn_of_other_builds
 from kubefolio.cli.deploy.prepare import choose_registry
@@ -50,6 +51,7 @@ from kubefolio.privacy.names import name_repository
 from kubefolio.scaffold.collector import add_collector, list_other_branches
 from kubefolio.scaffold.deploy import WITH_CHART, Changes, build_files, update_site
 from kubefolio.scaffold.entrances import Entrance, is_ambiguous, list_entrances
+from kubefolio.scaffold.kinds import update_kinds
 from kubefolio.scaffold.layout import (
     collector_release,
     find_application,
@@ -163,6 +165,7 @@ def add_deploy(
         changes = update_site(files, snapshot=snapshot, has_own_pipeline=has_own_pipeline)
         changes.added.extend(_add_second_release(way, target, is_wanted=is_private and has_public_release))
         collector_files = add_collector(replace(target, facts=cluster.facts)) if needs_collector else []
+        changes.refreshed.extend(_update_roles(settings, new_files=[*changes.added, *collector_files]))
 
     snapshot_findings = remove_plain() if encrypts else []
     exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
@@ -189,6 +192,11 @@ def _add_second_release(way: str, target: Target, *, is_wanted: bool) -> list[st
     return add_private_release(target, first.name, first.written_url)
 
 
+def _update_roles(settings: Settings, new_files: list[str]) -> list[str]:
+    """Let the roles list the named kinds; return what changed in files that the owner already had."""
+    return [f"'kinds' in {file}" for file in update_kinds(settings.kinds) if file not in new_files]
+
+
 def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes: Changes) -> Iterator[Finding]:
     """Yield what the owner still has to do, now that the files are written."""
     if way in WITH_CHART:
@@ -196,6 +204,7 @@ def _find_problems(way: str, settings: Settings, cluster: TargetCluster, changes
         yield from (finding for finding in check_access(cluster.facts) if finding.level != "ok")
     if has_collector():
         yield from check_collector_values(settings, cluster.facts)
+    yield from check_kinds(settings, can_update=False)
     yield from _check_data(way, settings)
     yield from check_history(settings)
     yield from check_pipeline(way)

@@ -126,7 +126,7 @@ def check_application(site: SiteApplication, facts: FactSet, kubectl: list[str])
         return
     yield _check_health(live, facts, command)
     if read_mode() != "image":  # which has no role, and no token
-        yield check_rights(kubectl, site.namespace, site.name, facts)
+        yield check_rights(kubectl, site.namespace, site.name, facts, load_settings(CONFIG).kinds)
 
 
 def _list_first_steps(site: SiteApplication, facts: FactSet) -> Iterator[str]:

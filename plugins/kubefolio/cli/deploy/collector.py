@@ -12,6 +12,7 @@ from datetime import UTC, datetime
 
 from kubefolio.cli.deploy.argocd import SiteApplication, check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.edition import read_effective_values
+from kubefolio.cli.deploy.rights import check_rights
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
@@ -77,7 +78,18 @@ def check_collector(settings: Settings, facts: FactSet) -> list[Finding]:
             return [Finding("error", text, _AREA, next="\n".join(steps))]
         in_argocd = check_application(application, facts, kubectl) if is_applied else ()
         faults = [replace(finding, area=_AREA) for finding in in_argocd if finding.level in ("error", "warning")]
+        if settings.kinds and not is_applied:
+            faults += _check_helm_role(application, kubectl, facts, settings)
         return [*_check_secrets(application, kubectl, settings), *faults, _check_push(pushed_at, kubectl, settings)]
+
+
+def _check_helm_role(
+    application: SiteApplication, kubectl: list[str], facts: FactSet, settings: Settings
+) -> Iterator[Finding]:
+    """Yield a warning if the role lacks a permission. Without Argo CD, a push doesn't change it."""
+    rights = check_rights(kubectl, application.namespace, application.name, facts, settings.kinds)
+    if rights.level == "warning":
+        yield replace(rights, area=_AREA, next=_name_installation(application, kubectl, facts))
 
 
 def _describe_unseen(pushed_at: datetime | None, unread: Missing) -> Finding:

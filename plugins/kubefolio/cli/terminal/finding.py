@@ -7,6 +7,8 @@ from typing import Literal
 from kubefolio.core.frozen import frozen
 
 Level = Literal["ok", "warning", "error", "unverified", "skipped", "change"]
+INDENT = "    "
+"""Before each line of a finding's text after the first."""
 
 
 @frozen
