@@ -232,7 +232,7 @@ def test_pages_say_not_measured_and_why_when_queries_fail(
     fault: Fault, reason: str, timeout_s: float, start_faulty_http: StartFaultyHttp
 ) -> None:
     server = start_faulty_http({"/api/v1/query": prometheus_answer([{"metric": {}, "value": [AT, "1"]}])})
-    server.faults.set(r"query=(?!vector)", fault)
+    server.faults.set(r"query=(?!vector|count%28up%29$)", fault)
     built = look(server.url, timeout_s=timeout_s, max_parallel=32)
     assert_nothing_measured(built, f"Prometheus answered {reason}")
 

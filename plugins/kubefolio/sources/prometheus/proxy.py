@@ -13,6 +13,7 @@ from kubefolio.sources.http import Connection, FetchError
 from kubefolio.sources.kubernetes import client as kubernetes_client
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings, connect
+from kubefolio.sources.prometheus.silence import Silence, is_unanswered, recall_silence
 
 _SERVICE_URL = re.compile(
     r"(?P<scheme>https?)://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc(\.cluster\.local\.?)?"
@@ -25,6 +26,24 @@ _PING = "query?query=vector%281%29"
 
 def reach(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Connection:
     """Return a connection on which the server answers, or raise FetchError."""
+    silence = find_silence(settings, kubernetes)
+    if silence.of_server:
+        raise silence.of_server
+    try:
+        return _reach_either_way(settings, kubernetes)
+    except FetchError as error:
+        if is_unanswered(error):
+            silence.of_server = error
+        raise
+
+
+def find_silence(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Silence:
+    """Return what this command has given up on at a server. A Service's URL means another server in each cluster."""
+    proxy = kubernetes if kubernetes and uses_proxy(settings, kubernetes) else None
+    return recall_silence((settings.url.rstrip("/"), settings.ca_file, repr(proxy)))
+
+
+def _reach_either_way(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Connection:
     direct = connect(settings)
     if kubernetes is None or not uses_proxy(settings, kubernetes):
         return _ping(direct)

@@ -9,7 +9,8 @@ from kubefolio.sources.http import FetchError
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings
 from kubefolio.sources.prometheus.clusters import select_cluster
-from kubefolio.sources.prometheus.proxy import reach
+from kubefolio.sources.prometheus.proxy import find_silence, reach
+from kubefolio.sources.prometheus.silence import Listener
 from kubefolio.sources.prometheus.store import Store
 
 _LABELS = ("job", "instance", "namespace", "service", "pod", "node", "metrics_path")
@@ -47,7 +48,9 @@ NOT_ASKED = Scrapes()
 def read_scrapes(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Scrapes:
     """Return the cluster's scrape targets; none if the server doesn't answer."""
     try:
-        store = select_cluster(Store(reach(settings, kubernetes), datetime.now(UTC)), settings.cluster)
+        connection = reach(settings, kubernetes)
+        listener = Listener(connection, find_silence(settings, kubernetes), settings.max_parallel)
+        store = select_cluster(Store(connection, datetime.now(UTC), listener=listener), settings.cluster)
         dropping = {series.labels for series in store.ask(_DROPPING).known}
         targets = tuple(
             Target(bool(series.points[-1].value), series.labels in dropping, **dict[str, str](series.labels))

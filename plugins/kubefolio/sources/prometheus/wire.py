@@ -63,8 +63,9 @@ class AnswerWire(msgspec.Struct, rename="camel"):
         return tuple(map(strip_credentials_in, doubts))
 
 
-class _ErrorWire(msgspec.Struct):
+class _ErrorWire(msgspec.Struct, rename="camel"):
     error: str = ""
+    error_type: str = ""
     message: str = ""
     """From the API server's proxy."""
 
@@ -106,6 +107,14 @@ def parse_timeline(samples: list[Sample], minutes: range) -> Timeline:
         if math.isfinite(value := float(text)):
             spans.append(Span(start, start + length, round(value, 9)))
     return clip(join(spans), minutes.start, minutes.stop)
+
+
+def is_own_error(body: bytes) -> bool:
+    """Return whether an error is in the format of Prometheus, and so isn't from a gateway in front of it."""
+    try:
+        return bool(msgspec.json.decode(body, type=_ErrorWire).error_type)
+    except UNREADABLE:
+        return False
 
 
 def parse_reason(body: bytes) -> Untrusted:
