@@ -1,6 +1,6 @@
 """Long steps report their progress to a listener."""
 
-from kubefolio.core.progress import listen, track
+from kubefolio.core.progress import as_one_step, listen, report_progress, track
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE, scenario
 
@@ -11,6 +11,15 @@ def test_each_percentage_is_reported_once_and_only_while_someone_listens():
         assert list(track("counting", range(1000))) == list(range(1000))
     list(track("later", range(3)))
     assert reports == [f"counting, {percent}%" for percent in range(100)]
+
+
+def test_the_parts_of_a_step_are_reported_as_that_step():
+    reports = []
+    with listen(reports.append):
+        with as_one_step("whole"):
+            report_progress("part")
+        report_progress("next")
+    assert reports == ["whole", "whole", "next"]
 
 
 def test_rendering_reports_its_pages():

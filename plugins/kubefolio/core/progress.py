@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable, Collection, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
 from typing import TypeVar
 
@@ -12,6 +12,7 @@ Listener = Callable[[str], None]
 _listener: ContextVar[Listener | None] = ContextVar("listener", default=None)
 _FIRST_LINE_S = 2
 _NEXT_LINE_S = 30
+_TICK_S = 0.1
 
 
 class Wait(str):
@@ -64,6 +65,32 @@ def report_progress(step: str) -> None:
     """Say what's being done now."""
     if listener := _listener.get():
         listener(step)
+
+
+@contextmanager
+def as_one_step(step: str) -> Iterator[None]:
+    """Report a step, and again in place of each report inside the block."""
+    report_progress(step)
+    outer = _listener.get()
+    with listen(lambda _: outer(step)) if outer else nullcontext():
+        yield
+
+
+class Ticker:
+    """Reports how long a step has taken, for work whose size isn't known before it ends."""
+
+    def __init__(self, step: str) -> None:
+        """Take the step, which starts now."""
+        self._step = step
+        self._started_at = time.monotonic()
+        self._due_at = self._started_at + _TICK_S
+
+    def tick(self) -> None:
+        """Report the step, unless that was just done."""
+        now = time.monotonic()
+        if now >= self._due_at:
+            self._due_at = now + _TICK_S
+            report_progress(f"{self._step}, {now - self._started_at:.0f} s")
 
 
 def track(step: str, items: Collection[T]) -> Iterator[T]:

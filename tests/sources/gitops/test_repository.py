@@ -216,8 +216,9 @@ def test_no_secret_value_reaches_the_cache(repository: GitFolder, tmp_path: Path
     secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\nstringData: {key: hunter2}\n"
     repository.commit(FILES | {"s.yaml": secret, "values.yaml": "db: {password: hunter2}\n"}, "all")
     read(GitopsSettings(url=str(repository.root)), tmp_path)
-    documents, applications = (tmp_path / "gitops").iterdir()
-    assert b"hunter2" not in documents.read_bytes() + applications.read_bytes()
+    kept = [file.read_bytes() for file in (tmp_path / "gitops").rglob("*") if file.is_file()]
+    assert len(kept) == 3  # the parsed files, the applications, and their history
+    assert b"hunter2" not in b"".join(kept)
 
 
 def test_history_has_the_last_changes(repository: GitFolder) -> None:

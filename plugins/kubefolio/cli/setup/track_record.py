@@ -12,6 +12,7 @@ from kubefolio.core.errors import KubefolioError, SettingsError
 from kubefolio.core.files import cache_folder
 from kubefolio.scaffold.starter import PROJECT
 from kubefolio.sources.gitops.files import checkout
+from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.files.timeline import Timeline, read_timeline
 
@@ -63,7 +64,8 @@ def _read(source: GitopsSettings, owner: str) -> Timeline | None:
         with checkout.opened(source, cache_folder()) as opened:
             if opened.store is None:
                 return None
-            return read_timeline(opened.store, opened.repository.commit, datetime.now(UTC), owner)
+            logs = LogCache(cache_folder(), source.ref)
+            return read_timeline(opened.store, opened.repository.commit, datetime.now(UTC), owner, logs)
     except KubefolioError:
         return None
 

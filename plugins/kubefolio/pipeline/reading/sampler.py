@@ -16,7 +16,7 @@ from kubefolio.config.settings import Settings, TrackRecordSettings
 from kubefolio.core.cache import read_cached, write_cached
 from kubefolio.core.errors import SourceError
 from kubefolio.core.files import cache_folder
-from kubefolio.core.progress import Wait, report_progress
+from kubefolio.core.progress import Wait, as_one_step
 from kubefolio.facts.base import Origin
 from kubefolio.facts.factset import FactSet, fields_of, forget_results
 from kubefolio.facts.track_record import Sample
@@ -154,8 +154,8 @@ class Sampler:
         deadline = time.monotonic() + self._track.timeout_s
         with open_past(self._source, cache_folder(), self._timeline.commits[-1]) as read_commit:
             for number, (commit, day) in enumerate(unread.items(), start=1):
-                report_progress(Wait(f"reading the track record, commit {number} of {len(unread)}"))
-                self._keep_sample(read_commit, commit, day)
+                with as_one_step(Wait(f"reading the track record, commit {number} of {len(unread)}")):
+                    self._keep_sample(read_commit, commit, day)
                 if number < len(unread) and time.monotonic() > deadline:
                     self._warn(
                         f"track record: {len(self.list_unread(days))} of {len(days)} samples aren't read yet, and "

@@ -30,6 +30,7 @@ from kubefolio.pipeline.own_pages.written import list_private
 from kubefolio.pipeline.reading.sampler import Sampler
 from kubefolio.pipeline.recording.history import is_other_history, skim_history
 from kubefolio.sources.gitops.files.checkout import locate_store
+from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.timeline import read_timeline
 
 _MAX_PAST = 23
@@ -62,8 +63,9 @@ def add_track_record(facts: FactSet, settings: Settings, now: datetime, warn: Wa
     if source is None or repository is None or not repository.commit:
         return facts
     owner = str(choose_texts(settings.portfolio, "").get("name", ""))
+    logs = LogCache(cache_folder(), source.ref)
     try:
-        timeline = read_timeline(locate_store(source, cache_folder()), repository.commit, now, owner)
+        timeline = read_timeline(locate_store(source, cache_folder()), repository.commit, now, owner, logs)
         if not timeline.commits:
             return facts
         sampler = Sampler(settings, source, timeline, _recall(facts, settings), warn)

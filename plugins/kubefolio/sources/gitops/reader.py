@@ -50,6 +50,7 @@ from kubefolio.sources.gitops.files import checkout
 from kubefolio.sources.gitops.files.checkout import OwnRepository
 from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
 from kubefolio.sources.gitops.files.history import read_history
+from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo
 from kubefolio.sources.gitops.files.revisions import PastRevisions, Revisions
@@ -93,7 +94,8 @@ def read(
 ) -> GitopsFacts:
     """Read a repository, or raise SourceError.
 
-    `cache_dir` keeps fetched objects, parsed files and charts between runs. `warn` gets what Helm says when it fails.
+    `cache_dir` keeps fetched objects, parsed files, charts and what the log said between runs.
+    `warn` gets what Helm says when it fails.
     """
     with ExitStack() as stack:
         opened = stack.enter_context(checkout.opened(settings, cache_dir))
@@ -138,9 +140,10 @@ def read(
         history = None
         versions = facts.versions
         if opened.store and (commit := opened.repository.commit):
+            logs = LogCache(cache_dir, settings.ref)
             try:
-                history = read_history(opened.store, commit, facts.declared)
-                versions = environments.dated(versions, repo, opened.store, commit)
+                history = read_history(opened.store, commit, facts.declared, logs)
+                versions = environments.dated(versions, repo, opened.store, commit, logs)
             except SourceError as error:
                 repo.problem("", 0, "not-read", f"the commit log can't be read: {error.reason}")
         return msgspec.structs.replace(

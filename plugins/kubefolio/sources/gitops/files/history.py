@@ -15,6 +15,7 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import ApplicationHistory, Commit, DeclaredApplication, History, MonthlyChanges
 from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.sources.gitops.files import git
+from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStart
 
 FIELD = "\x1f"
 RECORD = "\x1e"
@@ -29,8 +30,26 @@ class Change(NamedTuple):
     has_parent: bool = True
 
 
-def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplication]) -> History:
+class _ApplicationPaths(NamedTuple):
+    """All that the history needs of an application, so that other edits of it don't have the log read again."""
+
+    name: Untrusted
+    namespace: Untrusted
+    kind: str
+    paths: tuple[str, ...]
+
+
+def read_history(
+    store: Path, commit: str, applications: Sequence[DeclaredApplication], cache: LogCache = NO_CACHE
+) -> History:
     """Return the commits that changed each application's files, without merges and without following renames."""
+    paths = [_ApplicationPaths(each.name, each.namespace, each.kind, each.paths) for each in applications]
+    return cache.recall(_read_history, store, commit, paths)
+
+
+def _read_history(start: LogStart, applications: Sequence[_ApplicationPaths]) -> History:
+    store = Path(start.store)
+    commit = start.commit
     owners: dict[str, set[int]] = {}
     for index, application in enumerate(applications):
         for path in application.paths:
@@ -57,7 +76,7 @@ def read_history(store: Path, commit: str, applications: Sequence[DeclaredApplic
     )
 
 
-def _summarise(application: DeclaredApplication, commits: list[Commit]) -> ApplicationHistory:
+def _summarise(application: _ApplicationPaths, commits: list[Commit]) -> ApplicationHistory:
     newest_first = sorted(commits, key=lambda commit: commit.committed_at, reverse=True)
     times = [commit.committed_at for commit in commits]
     return ApplicationHistory(

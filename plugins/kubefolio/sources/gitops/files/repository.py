@@ -15,6 +15,7 @@ import msgspec
 
 from kubefolio.core.cache import Results, read_cached, write_cached
 from kubefolio.core.errors import SourceError
+from kubefolio.core.progress import Ticker
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
@@ -272,6 +273,7 @@ class Repo:
         self.charts = frozenset(posixpath.dirname(p) for p in tree.files if posixpath.basename(p) == "Chart.yaml")
         self._growth = 0
         self.work = SharedWork(settings.max_work)
+        self.progress = Ticker("following the repository's manifests")
 
     def at(self, revision: str) -> Repo | None:
         """Return the repository at the branch, tag or commit that a manifest names; None if that can't be read."""
@@ -281,6 +283,7 @@ class Repo:
         if tree not in self._by_tree:
             self._by_tree[tree] = Repo(tree, self.cache, self.settings, remote_charts=self.remote_charts)
             self._by_tree[tree].work = self.work
+            self._by_tree[tree].progress = self.progress
             self._by_tree[tree].problems = self.problems
         return self._by_tree[tree]
 
@@ -296,6 +299,7 @@ class Repo:
 
     def build_within_budget(self, file: str, line: int, render: Callable[[], Build]) -> Build:
         """Call `render` within an application's work limit. Past it, report a problem and return an empty build."""
+        self.progress.tick()
         if current_budget():  # it's a part of something that has one
             return render()
         with self.work.for_application():
@@ -331,6 +335,7 @@ class Repo:
     def load(self, path: str) -> ParsedFile:
         if path not in self.tree.files:
             return EMPTY
+        self.progress.tick()
         blob_id = self.tree.blob_id(path)
         known = self.cache.get(blob_id)
         parsed = known or self._parse(path)
@@ -361,6 +366,7 @@ class Repo:
         """Return a file as text; empty if it's missing or too large."""
         if path not in self.tree.files:
             return ""
+        self.progress.tick()
         data = self.tree.read(path)
         spend_characters(min(len(data), MAX_FILE_BYTES))
         if len(data) > MAX_FILE_BYTES:

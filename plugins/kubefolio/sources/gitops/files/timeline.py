@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.history import FIELD
+from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStart
 
 _EARLIEST = datetime(2015, 1, 1, tzinfo=UTC)
 """Kubernetes had no users before, so an earlier commit was dated by a wrong clock."""
@@ -43,23 +44,48 @@ class Timeline(NamedTuple):
         return self.commits[earlier - 1] if earlier else ""
 
 
-def read_timeline(store: Path, head: str, now: datetime, owner: str = "") -> Timeline:
+class _Branch(NamedTuple):
+    """What the log says of a branch, whatever today's date and the owner's name are."""
+
+    commits: list[tuple[str, int, int]]
+    """Each commit's ID, its time in seconds, and the index of its author."""
+    authors: list[tuple[str, str]]
+    """Names and addresses."""
+    is_shallow: bool
+
+
+def read_timeline(store: Path, head: str, now: datetime, owner: str = "", cache: LogCache = NO_CACHE) -> Timeline:
     """Return the timeline that ends with a commit, or raise SourceError. `owner` is the name of the site's owner."""
-    fields = FIELD.join(("%H", "%ct", "%an", "%ae"))
-    printed = git.run(store, ["log", "--first-parent", "--reverse", f"--format={fields}", head, "--"])
+    branch = cache.recall(_read_branch, store, head)
+    earliest_s = _EARLIEST.timestamp()
+    tomorrow_s = (now + timedelta(days=1)).timestamp()
     commits: list[_Commit] = []
     latest = _EARLIEST
-    for line in printed.decode(errors="replace").casefold().split("\n")[:-1]:
-        commit, seconds, name, email = line.split(FIELD, 3)
-        if seconds.isdigit() and _EARLIEST.timestamp() <= int(seconds) <= (now + timedelta(days=1)).timestamp():
-            latest = max(latest, datetime.fromtimestamp(int(seconds), UTC))
-            commits.append(_Commit(commit, latest, name, email))
+    for commit, seconds, author in branch.commits:
+        if earliest_s <= seconds <= tomorrow_s:
+            latest = max(latest, datetime.fromtimestamp(seconds, UTC))
+            commits.append(_Commit(commit, latest, *branch.authors[author]))
     return Timeline(
         commits=tuple(commit.id for commit in commits),
         days=tuple(commit.at.date() for commit in commits),
-        is_shallow=git.run(store, ["rev-parse", "--is-shallow-repository"]).strip() == b"true",
+        is_shallow=branch.is_shallow,
         taken_over=_find_takeover(commits, owner.casefold()),
     )
+
+
+def _read_branch(start: LogStart) -> _Branch:
+    store = Path(start.store)
+    fields = FIELD.join(("%H", "%ct", "%an", "%ae"))
+    printed = git.run(store, ["log", "--first-parent", "--reverse", f"--format={fields}", start.commit, "--"])
+    commits = []
+    authors: dict[tuple[str, str], int] = {}
+    for line in printed.decode(errors="replace").casefold().split("\n")[:-1]:
+        commit, seconds, name, email = line.split(FIELD, 3)
+        if seconds.isdigit():
+            author = authors.setdefault((name, email), len(authors))
+            commits.append((commit, int(seconds), author))
+    is_shallow = git.run(store, ["rev-parse", "--is-shallow-repository"]).strip() == b"true"
+    return _Branch(commits, list(authors), is_shallow)
 
 
 def _find_takeover(commits: Sequence[_Commit], owner: str) -> date | None:

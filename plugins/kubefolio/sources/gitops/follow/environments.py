@@ -5,7 +5,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from datetime import UTC, datetime
-from itertools import pairwise
+from itertools import chain, pairwise
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,6 +18,7 @@ from kubefolio.facts.stages import HOMES, production, promotion, stage
 from kubefolio.facts.values import Body, dotted, mapping, string, strings
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import join
+from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStart
 from kubefolio.sources.gitops.files.repository import Build, Obj, Repo
 from kubefolio.sources.gitops.follow.argocd import set_values, sources_of
 from kubefolio.sources.gitops.render.images import split_image
@@ -391,6 +392,8 @@ def _find_own_version(application: DeclaredApplication) -> Untrusted:
 WORD = re.compile(r"[\w.+-]+")
 FORMAT = "--format=\x1e%ct"
 MAX_LINE = 500
+_ANY_VERSION = "\n"
+"""Stands for the version in a line, which can't have this character itself."""
 
 
 Line = tuple[str, str]
@@ -400,20 +403,36 @@ Change = tuple[datetime, str]
 
 
 def dated(
-    versions: Sequence[ApplicationVersions], repo: Repo, store: Path, commit: str
+    versions: Sequence[ApplicationVersions], repo: Repo, store: Path, commit: str, cache: LogCache = NO_CACHE
 ) -> tuple[ApplicationVersions, ...]:
     """Return the table of versions with, for each version, when an environment first replaced it in Git's history."""
     wanted = {str(pinned.version) for application in versions for pinned in application.versions if pinned.version}
     if not wanted:
         return tuple(versions)
     lines = find_lines(repo, wanted)
-    places = [[source_line(application.name, pinned, lines[pinned.version]) for pinned in application.versions]
-              for application in versions]  # fmt: skip
-    logs = read_log(store, commit, {line[0] for row in places for line in row if line})
+    places = [_list_places(application, lines) for application in versions]
+    all_places = sorted(set(chain.from_iterable(places)))
+    changes_at = dict(zip(all_places, cache.recall(_read_changes, store, commit, all_places), strict=True))
     return tuple(
-        with_dates(entry, [changes(line, cell.version, logs) for line, cell in zip(row, entry.versions, strict=True)])
-        for entry, row in zip(versions, places, strict=True)
+        with_dates(application, [changes_at[place] for place in own_places])
+        for application, own_places in zip(versions, places, strict=True)
     )
+
+
+def _list_places(application: ApplicationVersions, lines: Mapping[str, list[Line]]) -> list[Line]:
+    """Return the lines that set an application's versions, without the versions, so an edit of one changes none."""
+    places = []
+    for pinned in application.versions:
+        if line := source_line(application.name, pinned, lines[pinned.version]):
+            file, text = line
+            places.append((file, text.replace(pinned.version, _ANY_VERSION, 1)))
+    return places
+
+
+def _read_changes(start: LogStart, places: Sequence[Line]) -> list[list[Change]]:
+    """Return the versions that each line has had, the newest first."""
+    logs = read_log(Path(start.store), start.commit, {file for file, _ in places})
+    return [changes(place, _ANY_VERSION, logs) for place in places]
 
 
 def find_lines(repo: Repo, wanted: set[str]) -> dict[str, list[Line]]:
@@ -450,9 +469,10 @@ def read_log(store: Path, commit: str, files: set[str]) -> dict[str, list[tuple[
     if not files:
         return by_file
     arguments = ["log", "-p", "-U0", "--no-renames", "--no-color", "--no-ext-diff", FORMAT]
+    arguments += ["--text", "--no-textconv", "--dst-prefix=b/"]  # whatever .gitattributes and the clone's settings say
     arguments += [f"--max-count={git.MAX_COMMITS}", commit, "--", *(f":(literal){file}" for file in files)]
     printed = git.run(store, arguments).decode(errors="replace")
-    for record in printed.split("\x1e")[1:]:
+    for record in f"\n{printed}".split("\n\x1e")[1:]:
         seconds, _, patch = record.partition("\n")
         at = datetime.fromtimestamp(int(seconds), UTC)
         file = ""
