@@ -26,6 +26,7 @@ from benchmarks.first_minutes import measure_first_minutes
 from benchmarks.history import measure_history
 from benchmarks.namespaces import measure_namespaces
 from benchmarks.publishing import measure_publishing
+from benchmarks.second_build import measure_second_build
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
 from benchmarks.track_record import measure_track_record
@@ -108,10 +109,11 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
     "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
+    "second-build": lambda report, folder, plan: measure_second_build(report, folder, plan.rounds.long),
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.long),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }
-_ONLY_LARGE = ("charts", "history", "traffic", "dependencies")
+_ONLY_LARGE = ("charts", "history", "second-build", "traffic", "dependencies")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
 _WITH_EARLIER = frozenset({"earlier", "private", "usage", "first-minutes", "timeout"})
 """Parts that need the earlier commit."""

@@ -1,0 +1,48 @@
+"""What a second build at the same commit costs if the repository has a long log, compared with release 1.8.0."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from benchmarks.busy_repository import COMMITS, create_busy_repository
+from benchmarks.costs import Cost, measure, share_core
+from benchmarks.earlier import export_commit, install_version, resolve_commit
+from benchmarks.own_site import environment_of
+from benchmarks.table import Report, share
+from tests.installing import ROOT
+
+_BASELINE = "8a4e2f84"
+"""Release 1.8.0, the last one that read Git's logs in each build."""
+_AIM = 60
+_PLUGIN = "  - kubefolio:\n"
+_TRACK_RECORD = timedelta(days=70)
+"""A longer one only makes the first build slower, which reads a past commit for each month."""
+
+
+def measure_second_build(report: Report, folder: Path, rounds: int) -> None:
+    """Let both versions build the site that their `init` writes, at once on one core. Git's CPU time counts too."""
+    new = install_version(ROOT, folder / "new")
+    old = install_version(export_commit(resolve_commit(_BASELINE), folder / "source"), folder / "old")
+    repository = create_busy_repository(folder / "repository")
+    ours, theirs = share_core([_prepare_build(scripts, repository) for scripts in (new, old)], rounds)
+    what = f"A second build of a repository with {COMMITS:,} commits"
+    report.table(what, [("This checkout", ours, theirs), ("1.8.0", theirs, None)])
+    report.hold(share(f"{what}: CPU, against 1.8.0", _AIM, ours.cpu_s, theirs.cpu_s))
+
+
+def _prepare_build(scripts: Path, repository: Path) -> Callable[[], Cost]:
+    """Return the build of a version's site, once that has filled its own cache."""
+    folder = scripts.parents[1]
+    site = folder / "site"
+    env = environment_of(folder)
+    measure([scripts / "kubefolio", "init", site, "--from", repository, "--name", "Benchmark", "--yes"], folder, env)
+    since = (datetime.now(UTC) - _TRACK_RECORD).date()
+    config = site / "mkdocs.yml"
+    option = f"      track_record: {{since: {since}}}\n"
+    config.write_text(config.read_text("utf-8").replace(_PLUGIN, _PLUGIN + option), "utf-8")
+    build = partial(measure, [scripts / "kubefolio", "build"], site, env)
+    build()
+    return build
