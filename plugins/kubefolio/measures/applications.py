@@ -13,6 +13,7 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.measures.base import Measure, Measurement, Value, Windowed
+from kubefolio.measures.named_kinds import explain_unknown_count
 from kubefolio.model.applications import Application
 from kubefolio.model.lookup import index_listed, spell_out
 from kubefolio.model.verdict import NotKnown
@@ -111,6 +112,8 @@ def explain_unknown(name: str, measured: Collection[str]) -> str:
         return f"'{name}' ends in '@'. Write {trimmed}"
     if f"{id_}@{_NAMELESS}" in measured:
         return f"'{id_}' needs an application, as in {id_.partition('@')[0]}@grafana"
+    if about_kind := explain_unknown_count(name, measured):
+        return about_kind
     if name.lower().partition(".")[0] in ("uptime", "availability", "sla", "slo"):  # `cluster.uptime` isn't a share
         return f"unknown measure '{name[:80]}'. Did you mean 'probes.availability.30d' or 'api.availability.30d'?"
     known = [f"{other}{suffix}" for other in (*measured, VERSION.id)]

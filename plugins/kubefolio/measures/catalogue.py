@@ -63,6 +63,8 @@ class Catalogue:
     """Names like `pods.restarts@immich` in the owner's files."""
     refer: Callable[[str], str] = field(default=str, compare=False)
     """Returns the public name of an application that the owner mentions."""
+    kinds: tuple[str, ...] = ()
+    """The full names in the option `kinds`. They have measures even if a snapshot lacks their counts."""
 
     @cached_property
     def by_id(self) -> dict[str, Query]:
@@ -113,7 +115,7 @@ class Catalogue:
         return replace(measure, query=query, compute=partial(measure.compute, query=query))  # type: ignore[call-arg]
 
     def check_badges(self, names: tuple[str, ...] | None) -> None:
-        known = OnDemand(self.measures, FactSet())
+        known = OnDemand(self.measures, FactSet(), kinds=self.kinds)
         for name in names or ():
             if name not in known:
                 raise SettingsError(f"kubefolio: badges: {explain_unknown(name, known)}")

@@ -13,6 +13,7 @@ from kubefolio.measures import MEASURES
 from kubefolio.measures.applications import Measurements
 from kubefolio.measures.base import Bounds, Measurement, format_value
 from kubefolio.measures.days import find_range
+from kubefolio.measures.named_kinds import find_counted_kind
 
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
 
@@ -35,14 +36,35 @@ def measure_fleet(clusters: Mapping[str, Taken], find_cluster: _FindCluster = la
         parts = {name: taken[id_] for name, taken in clusters.items()}
         if not any(part.measure.is_owners for part in parts.values()):
             sums[id_] = replace(_sum(parts), ceiling=_add_ceilings(parts.values()))
+    listed = (id_ for taken in clusters.values() for id_ in taken)
+    for id_ in dict.fromkeys(filter(find_counted_kind, listed)):
+        if total := _sum_kind(clusters, id_):
+            sums[id_] = total
     return Measurements(sums | own, partial(_find_in_cluster, clusters, find_cluster))
 
 
 def _find_in_cluster(clusters: Mapping[str, Taken], find_cluster: _FindCluster, name: str) -> Measurement | None:
+    if find_counted_kind(name):
+        return _sum_kind(clusters, name)
     parts = parse_measure_name(name)
     cluster = parts.cluster or (parts.application and find_cluster(parts.application))
     measurement = clusters.get(cluster, {}).get(parts.in_cluster)
     return _named(cluster, measurement) if measurement else None
+
+
+def _sum_kind(clusters: Mapping[str, Taken], id_: str) -> Measurement | None:
+    """Return a kind's count over the clusters that name it. It says which those are, unless all do."""
+    parts = {name: taken[id_] for name, taken in clusters.items() if id_ in taken}
+    if not parts or any(part.measure.is_owners for part in parts.values()):
+        return None
+    total = _sum(parts)
+    if isinstance(total.value, Missing):
+        return total
+    if total.bounds:
+        total = replace(total, form="least")
+    if len(parts) < len(clusters):
+        total = replace(total, note="", scope=tr("in {clusters}", clusters=", ".join(parts)))
+    return total
 
 
 def _named(cluster: str, measurement: Measurement) -> Measurement:

@@ -7,16 +7,26 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures.applications import VERSION, narrow
 from kubefolio.measures.base import Measure, Measurement, take
+from kubefolio.measures.named_kinds import build_measures
 
 
 class OnDemand(Mapping[str, Measurement]):
     """Measurements by name, in the language that was current when this was made.
 
     Those of single applications, like `version@immich`, aren't listed. `refer` returns an application's public name.
+    Neither are those of named kinds, unless the facts are private.
     """
 
-    def __init__(self, measures: Iterable[Measure], facts: FactSet, refer: Callable[[str], str] = str) -> None:
+    def __init__(
+        self, measures: Iterable[Measure], facts: FactSet, refer: Callable[[str], str] = str, kinds: Iterable[str] = ()
+    ) -> None:
         self._measures = {measure.id: measure for measure in measures}
+        self._listed = list(self._measures)
+        for kind in sorted({*kinds, *(kind.name for kind in facts.named_kinds)}):
+            for measure in build_measures(kind, facts):
+                is_replaced = self._measures.setdefault(measure.id, measure) is not measure  # by the owner's
+                if facts.edition == "private" and not is_replaced:
+                    self._listed.append(measure.id)
         self._facts = facts
         self._refer = refer
         self._language = current_language().code
@@ -44,7 +54,7 @@ class OnDemand(Mapping[str, Measurement]):
         return name in self._measures or self._find_per_application(str(name)) is not None
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._measures)
+        return iter(self._listed)
 
     def __len__(self) -> int:
-        return len(self._measures)
+        return len(self._listed)

@@ -1,11 +1,12 @@
 """The names in `part/total`, as in `nodes.ready/nodes.total`, and which totals a built-in measure is a part of."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import MEASURES, Measure
 from kubefolio.measures.applications import explain_unknown
+from kubefolio.measures.named_kinds import find_counted_kind, name_ready, name_total
 
 _PART_AND_TOTAL = re.compile(r"((?:[^./@]+/)?[^./@]*\.[^/@]*)/(.+)")
 """A measure's ID has a dot and a cluster's name has none, so `home/nodes.total` is one name."""
@@ -81,7 +82,14 @@ def list_names(name: str) -> tuple[str, ...]:
 
 def is_built_in(measure: Measure) -> bool:
     """Return whether we know what a measure counts."""
-    return not measure.is_owners and parse_measure_name(measure.id).id in _BUILT_IN
+    id_ = parse_measure_name(measure.id).id
+    return not measure.is_owners and (id_ in _BUILT_IN or bool(find_counted_kind(id_)))
+
+
+def _index_totals(id_: str) -> Mapping[str, tuple[str, ...]]:
+    """Return the parts and their totals among which the measure with this ID may be."""
+    kind = find_counted_kind(id_)
+    return {name_ready(kind): (name_total(kind),)} if kind else _TOTALS
 
 
 def is_part_of(part_name: str, total_name: str) -> bool:
@@ -94,7 +102,7 @@ def is_part_of(part_name: str, total_name: str) -> bool:
         return bool(part.application) and not total.application
     if part.id == "pods.running" and part.application and total.id in _NODES:
         return True
-    return total.id in _TOTALS.get(part.id, ())
+    return total.id in _index_totals(part.id).get(part.id, ())
 
 
 def name_with_total(part_name: str) -> str:
@@ -102,9 +110,10 @@ def name_with_total(part_name: str) -> str:
     part = parse_measure_name(part_name)
     if part.id in _SHARES:
         return str(part._replace(id=_SHARES[part.id]))
-    if part.id not in _TOTALS or part.application:  # no total is measured for one application
+    totals = _index_totals(part.id).get(part.id)
+    if not totals or part.application:  # no total is measured for one application
         return ""
-    return f"{part_name}/{_TOTALS[part.id][0]}"
+    return f"{part_name}/{totals[0]}"
 
 
 def name_failures(part: Measure) -> str:
@@ -118,8 +127,9 @@ def name_failures(part: Measure) -> str:
 def list_pairs(name: str) -> list[str]:
     """Return the pairs that `all` of a built-in measure may mean: with its parts, then with its own total."""
     measure = parse_measure_name(name)
-    is_total = not measure.application and any(totals[0] == measure.id for totals in _TOTALS.values())
-    parts = [part for part, totals in _TOTALS.items() if is_total and measure.id in totals]
+    by_part = _index_totals(measure.id)
+    is_total = not measure.application and any(totals[0] == measure.id for totals in by_part.values())
+    parts = [part for part, totals in by_part.items() if is_total and measure.id in totals]
     pairs = [f"{measure._replace(id=part)}/{measure.id}" for part in parts]
     own = name_with_total(name)
     return [*pairs, own] if own else pairs

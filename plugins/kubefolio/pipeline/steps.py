@@ -21,6 +21,7 @@ from kubefolio.core.language import ENGLISH, use_language
 from kubefolio.core.owner_file import read_duration
 from kubefolio.core.yaml_nodes import child, line_of
 from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.kind_names import list_full_names
 from kubefolio.facts.snapshot import PRIVATE_FILE
 from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
 from kubefolio.measures.base import Measurement
@@ -123,6 +124,7 @@ def set_up(
     contents = (read_if_there(Path(file)) for file in (settings.measures, settings.standard) if file)
     catalogue = _load_catalogue(settings.measures, settings.standard, *contents).with_targets(read_objectives(profile))
     catalogue = record_mentioned(catalogue, config_file, settings.claims)
+    catalogue = replace(catalogue, kinds=_list_kinds(settings, *settings.clusters))
     catalogue.check_badges(settings.badges)
     site = Site(
         edition=settings.edition,
@@ -144,6 +146,12 @@ def set_up(
     return Setup(config_file, settings, profile, catalogue, site)
 
 
+def _list_kinds(settings: Settings, *clusters: str) -> tuple[str, ...]:
+    """Return the kinds that the options name for these clusters, or for the only one."""
+    chosen = [settings.of_cluster(name) for name in clusters] or [settings]
+    return list_full_names(entry for own in chosen for entry in own.kinds)
+
+
 def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> MeasuredSite:
     """Put the facts into a site. A measure is taken when it's first used."""
     catalogue = edition.adapt(setup.catalogue)
@@ -153,6 +161,8 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
         by_cluster = {}
         for cluster in edition.clusters:
             of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer)
+            if cluster.name:
+                of_cluster = replace(of_cluster, kinds=_list_kinds(setup.settings, cluster.name))
             by_cluster[cluster.name] = measure_on_demand(cluster.facts, of_cluster, cluster.past)
         measurements = by_cluster.get("") or measure_fleet(by_cluster, names.find_cluster)
     everyday = {names.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}

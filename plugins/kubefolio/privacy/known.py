@@ -24,6 +24,7 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.hosts import LISTS, SHARED_SUFFIX, Publisher, image_host, plain, url_host
 from kubefolio.privacy.matcher import Matcher, build_matcher
+from kubefolio.privacy.named_kinds import without_named_kinds
 from kubefolio.privacy.patterns import is_private_address
 from kubefolio.privacy.transform import Step
 
@@ -168,9 +169,8 @@ def collect(shown: Iterable[FactSet], group: Callable[[Mark, str], str]) -> Foun
         return name
 
     for facts in shown:
-        for mark, place, texts in list_columns(facts, name_nodes(note_node)):
-            # No public page has these, so they make no name or host private.
-            if ".details." in place or place.startswith(("named_kinds.rows", "named_kinds.columns")):
+        for mark, place, texts in list_columns(without_named_kinds(facts), name_nodes(note_node)):
+            if ".details." in place:  # no public page has these, so they make no name or host private
                 continue
             if name := group(mark, place):
                 places = collected[name]

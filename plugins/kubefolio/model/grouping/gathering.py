@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain, starmap
 from typing import NamedTuple
 
@@ -16,8 +16,10 @@ from kubefolio.facts.gaps import permitted
 from kubefolio.facts.grouping.corrections import list_split_parts
 from kubefolio.facts.grouping.members import Bond, Group, MemberKey
 from kubefolio.facts.grouping.rules import group_unmarked, split_off
+from kubefolio.facts.kind_names import split_entry
 from kubefolio.facts.kinship import list_runs
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, known, seen
+from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.facts.network import Route, Service
 from kubefolio.facts.workloads import Tracked, Workload
 from kubefolio.integrations import INTEGRATIONS
@@ -37,7 +39,7 @@ from kubefolio.model.selection import index_pods, index_selected, index_selected
 from kubefolio.model.status.health import is_missing_workload
 from kubefolio.model.system_namespaces import PLATFORM, is_of_platform
 
-__all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "gather", "index_pods", "outline", "selects"]
+__all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "find_drafts", "gather", "index_pods", "outline", "selects"]
 
 ADDONS = frozenset({"aws-vpc-cni"})
 """Add-ons with the labels of a Helm release that doesn't exist."""
@@ -84,6 +86,20 @@ def outline(facts: FactSet) -> Outline:
     """Return the cluster's applications and grouping decisions, to be recorded before names get aliases."""
     grouping = _start(facts, index_declared(facts))
     return Outline(grouping.list_drafts(), tuple(sorted(grouping.record.used, key=lambda group: group.members)))
+
+
+def find_drafts(facts: FactSet, kind: NamedKind) -> dict[tuple[str, str], Draft | None]:
+    """Return the application of each object of a named kind, by namespace and name. That changes no application."""
+    grouping = _finish_grouping(facts)
+    return dict(grouping.find_custom(kind))
+
+
+@once
+def _finish_grouping(facts: FactSet) -> "_Grouping":
+    grouping = _start(facts, index_declared(facts))
+    grouping.collect()
+    grouping.add_custom(facts.named_kinds)
+    return grouping
 
 
 def _start(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> "_Grouping":
@@ -147,6 +163,7 @@ class _Grouping:
         workloads: Iterable[Workload],
     ) -> None:
         self._facts = facts
+        self._delivered = delivered
         self._register = Register(delivered)
         self._pods = index_pods(facts)
         self._workloads = {key_of(workload): workload for workload in workloads}
@@ -188,6 +205,24 @@ class _Grouping:
         by_service = self._add_services()
         self._add_routes(by_service)
         return self.list_drafts()
+
+    def add_custom(self, kinds: Iterable[NamedKind]) -> None:
+        """Let the objects of named kinds be owners, once all other objects have their applications."""
+        for kind in kinds:
+            for row in kind.rows:
+                key = (kind.kind, row.namespace, row.name)
+                if key not in self._objects and not self._by_object.get(key):
+                    self._objects[key] = row
+                    self._by_object.pop(key, None)
+
+    def find_custom(self, kind: NamedKind) -> Iterator[tuple[tuple[str, str], Draft | None]]:
+        """Yield namespace and name of each object, with the application of its pods or else of its own marks."""
+        _, group = split_entry(kind.name)
+        register = Register(_list_only(unit, group) for unit in self._delivered)  # another group may have this Kind
+        for row in kind.rows:
+            key = (kind.kind, row.namespace, row.name)
+            of_pods = self._find(key) if key in self._pods else None
+            yield (row.namespace, row.name), of_pods or self._find_by_marks(kind.kind, row, register)
 
     def _add_names(self, draft: Draft) -> None:
         if draft.is_divided or not (draft.gitops and draft.gitops.is_local):  # else its name is another's here
@@ -233,9 +268,9 @@ class _Grouping:
                 return self._find_by_marks("Pod", Tracked(pod.namespace, pod.name, tracking=pod.tracking))
         return None
 
-    def _find_by_marks(self, kind: str, item: Tracked) -> Draft | None:
+    def _find_by_marks(self, kind: str, item: Tracked, register: Register | None = None) -> Draft | None:
         """Return the application of an object, by its controller, owner, Helm release or labels."""
-        gitops = self._register.owner_of(kind, item)
+        gitops = (register or self._register).owner_of(kind, item)
         asks_owner = gitops is None or self._units.is_divided(gitops)  # operators copy the marks of the whole unit
         if asks_owner and item.owner and (draft := self._find((item.owner.kind, item.namespace, item.owner.name))):
             return draft
@@ -416,6 +451,11 @@ class _Grouping:
                 reached = {folder}
             for draft in reached:
                 draft.routes.append(route)
+
+
+def _list_only(unit: GitopsApplication, group: str) -> GitopsApplication:
+    """Return an Argo CD or Flux object whose inventory only has the objects of one API group."""
+    return replace(unit, objects=tuple(child for child in unit.objects if child.group == group))
 
 
 def _add_ways(draft: Draft, route: Route) -> None:

@@ -1,4 +1,4 @@
-"""The cluster's reference: seven lists, each defined in one module with its rows and its columns.
+"""The cluster's reference: seven lists, each defined in one module, and one for each kind that the owner names.
 
 Pages, blocks, READMEs, the search and redaction only see the resulting tables, so a new column touches one module.
 
@@ -24,6 +24,7 @@ from kubefolio.facts.reference import Gap, Row, Table
 from kubefolio.integrations import KINDS
 from kubefolio.model.reference import certificates, hosts, images, schedules, secrets, services, volumes
 from kubefolio.model.reference.definition import Listing
+from kubefolio.model.reference.named_kinds import define_listings
 from kubefolio.model.reference.scope import Scope, count_unrendered, lacks_details, list_scopes
 from kubefolio.model.zones import has_only_git
 
@@ -35,12 +36,19 @@ _KIND_NAMES = {kind.field: kind.name for kind in KINDS}
 
 
 @once
+def index_listings(facts: FactSet) -> Mapping[str, Listing[Any]]:
+    """Return our lists and those of the named kinds, by key."""
+    named = define_listings(facts, built_in=("applications", *LISTINGS))
+    return {**LISTINGS, **{listing.key: listing for listing in named}}
+
+
+@once
 def list_tables(facts: FactSet) -> tuple[Table, ...]:
     """Return each list with its rows: as public facts have recorded it, or else from the objects."""
     if facts.reference:
         return tuple(table for table in facts.reference if table.key in LISTINGS)
     scopes = list_scopes(facts)
-    return tuple(_build_table(listing, facts, scopes) for listing in LISTINGS.values())
+    return tuple(_build_table(listing, facts, scopes) for listing in index_listings(facts).values())
 
 
 def _build_table(listing: Listing[Any], facts: FactSet, scopes: list[Scope]) -> Table:
@@ -66,6 +74,8 @@ def _merge_environments(rows: list[Row]) -> list[Row]:
 
 
 def _list_gaps(listing: Listing[Any], facts: FactSet) -> Iterator[Gap]:
+    if listing.named_kind:  # it has its own reading
+        return
     for field in ("declared_applications",) if has_only_git(facts) else listing.fields:
         reading = getattr(facts, field)
         if reason := reading.gap():

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Generic, NamedTuple, Protocol, TypeVar
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.facts.reference import Audience, Gap, Line, Row, Value
 from kubefolio.model.reference.scope import Scope, Subject
 
@@ -48,6 +49,8 @@ class Listing(Generic[_E]):
     """Yields the kinds that would have rows here, and that kubefolio never reads."""
     folded_title: str = ""
     """What the rows are that are folded away."""
+    named_kind: NamedKind | None = None
+    """Set if the owner asked for this list, under `kinds`."""
 
     def build_rows(self, scope: Scope) -> Iterator[Row]:
         """Yield a row for each entry."""

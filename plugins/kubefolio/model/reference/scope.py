@@ -13,6 +13,7 @@ from kubefolio.facts.base import Missing, Reading, attempt
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
+from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.facts.network import DeclaredNetwork, Route
 from kubefolio.facts.reference import ApplicationId, Audience
 from kubefolio.facts.rendered import OBJECT_FIELDS, Rendered
@@ -20,7 +21,9 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.workloads import Tracked
 from kubefolio.model.applications import Application, index_units, list_units
 from kubefolio.model.declared import group_by_cluster, list_comparable
-from kubefolio.model.ownership import Key, key_of
+from kubefolio.model.draft import Draft
+from kubefolio.model.grouping.gathering import find_drafts
+from kubefolio.model.ownership import Key, identify, key_of
 from kubefolio.model.reference.runners import Runner, list_runners
 from kubefolio.model.zones import has_only_git, locate
 
@@ -75,6 +78,8 @@ class Scope:
         self.git = git
         """The facts as they were read, if there's no cluster."""
         self.routes = tuple(routes)
+        self.cluster: object = None
+        """One of `DeclaredApplication.clusters`, if there's only Git."""
         self.environments: tuple[str, ...] = ()
         self.applications: dict[ApplicationId, Application] = {}
         self.files: dict[Key, str] = {}
@@ -118,6 +123,34 @@ class Scope:
         _, namespace, name = key
         owners = self.find_owners(*users) or self.find_owners(key)
         return Subject(namespace, name, owners, self.files.get(key, ""), audience)
+
+    def describe_custom(self, kind: NamedKind, objects: Sequence[Tracked]) -> Iterator[Subject]:
+        """Yield the subject of each object of a named kind. In a cluster, grouping finds its application."""
+        deployed = [self.describe((kind.kind, item.namespace, item.name)) for item in objects]
+        drafts = attempt(lambda: find_drafts(self.facts, kind)) if objects and not self.git else {}
+        for subject in deployed:
+            draft = None if isinstance(drafts, Missing) else drafts.get((subject.namespace, subject.name))
+            yield subject._replace(applications=self._identify_draft(draft)) if draft else subject
+
+    def _identify_draft(self, draft: Draft) -> tuple[ApplicationId, ...]:
+        """Return the application that a draft became, after the owner's corrections; none if it isn't listed."""
+        namesakes = self._by_draft_name.get((draft.namespace, draft.name), {})
+        if len(namesakes) > 1 and draft.gitops:
+            unit = identify(draft.gitops)
+            return tuple(key for key, each in namesakes.items() if each.gitops and identify(each.gitops) == unit)
+        return tuple(namesakes)
+
+    @cached_property
+    def _by_draft_name(self) -> Mapping[tuple[str, str], Mapping[ApplicationId, Application]]:
+        """The applications by namespace and name, also by those from before they were renamed or merged."""
+        named = defaultdict[tuple[str, str], dict[ApplicationId, Application]](dict)
+        for identity, application in self.applications.items():
+            named[application.namespace, application.name][identity] = application
+        for correction in self.facts.corrections:
+            namespace, name = correction.application
+            corrected = named[namespace, correction.name or name]
+            named |= dict.fromkeys((correction.application, *correction.merged), corrected)
+        return named
 
     def list_declared(self) -> Iterator[tuple[Subject, Application]]:
         """From Git alone, yield each application, with the subject for a row that no manifest backs."""
@@ -211,6 +244,7 @@ def _open_git(
     here = [each for each in known if any(cluster in part.application.clusters for part in each.declarations)]
     scope.assign({application: _list_members(application) for application in here})
     scope.assign({application: _list_deployed(application) for application in here})
+    scope.cluster = cluster
     scope.manifests = rendered
     for manifests in rendered:
         scope.files |= _index_files(manifests)

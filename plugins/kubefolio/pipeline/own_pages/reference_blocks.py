@@ -20,13 +20,15 @@ from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.pages.base import World, world_of
 from kubefolio.rendering.reference.application import frame_tables, render_own_rows, render_place
-from kubefolio.rendering.reference.shown import has_lists, list_titles, open_lists
+from kubefolio.rendering.reference.named_kinds import is_unread
+from kubefolio.rendering.reference.shown import has_lists, list_listings, list_titles, open_lists
 from kubefolio.rendering.reference.table import HtmlTable
 
 BLOCKS = ("application", *LISTINGS)
 _HOW_TO_PUBLISH = (
     "blocks only show what the public site has elsewhere. For the whole lists, add 'reference: publish' to public.yml"
 )
+_NEVER_PUBLIC = "only the private site lists the objects of a named kind. Move its block to a private page"
 _Warn = Callable[[str], None]
 
 
@@ -47,7 +49,8 @@ class ReferenceBlocks:
 
     def render(self, block: str, options: Mapping[str, object], page: str, warn: _Warn) -> Markup:
         """Return a block for the page at this URL, or raise PageError if no cluster could answer its options."""
-        is_list = block in LISTINGS
+        is_list = block != "application"
+        is_kind = block not in BLOCKS
         _check_known(
             "option",
             options,
@@ -56,12 +59,16 @@ class ReferenceBlocks:
         columns = _split(options.get("columns"))
         names = _split(options.get("application" if is_list else "name"))
         namespaces = _split(options.get("namespace"))
-        if is_list:
+        if is_kind:
+            self._check_kind(block)
+        elif is_list:
             _check_known("column", columns, list_titles(block))
         elif not names:
             raise PageError('it needs a name, as in portfolio("application", name="wiki")')
-        world = self._choose_world(str(options.get("cluster") or ""), names)
-        if not has_lists(world):
+        world = self._choose_world(str(options.get("cluster") or ""), names, block)
+        if is_kind:
+            columns = self._choose_columns(world, block, columns, warn)
+        elif not has_lists(world):
             self._advise(_HOW_TO_PUBLISH)
         with use_language(world.site.language):
             if names and isinstance(world.applications, Missing):
@@ -74,6 +81,29 @@ class ReferenceBlocks:
                 return _render_list(world, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
             chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
             return _render_applications(world, chosen, page, unknown)
+
+    def _check_kind(self, name: str) -> None:
+        kinds = self._measured.catalogue.kinds
+        if name not in kinds:
+            problem = suggest("kind", name, kinds)
+            raise PageError(problem if problem.endswith("?") else f"{problem}. Add it to 'kinds' in mkdocs.yml")
+
+    def _choose_columns(self, world: World, key: str, columns: Sequence[str], warn: _Warn) -> list[str]:
+        """Return those of the columns that a named kind has. An upgrade of its CRD may remove one, which only warns."""
+        listings = list_listings(world)
+        if key not in listings:
+            if not world.site.is_private:
+                self._advise(_NEVER_PUBLIC)
+            return []
+        kind = listings[key].named_kind
+        known = list_titles(key, listings)
+        chosen = [column.lower() for column in columns]
+        for column in chosen if kind and kind.columns else ():  # only a live cluster tells which there are
+            try:
+                _check_known("column", [column], known)
+            except PageError as error:
+                warn(f"{key}: {error}")
+        return [column for column in chosen if column in known]
 
     def render_unknown(self, names: Sequence[str]) -> Markup:
         """Return the private site's note for another block, which leaves out the applications that no cluster has."""
@@ -96,14 +126,15 @@ class ReferenceBlocks:
             if self._is_wrong_namespace(world, namespace):
                 yield tr("The namespace “{name}” is unknown.", name=namespace)
 
-    def _choose_world(self, cluster: str, applications: Sequence[str]) -> World:
-        """Return the cluster of this name; without a name, the first one that has one of the applications."""
+    def _choose_world(self, cluster: str, applications: Sequence[str], block: str = "") -> World:
+        """Return the cluster of this name; else the first one that has one of the applications, or the block's list."""
         if cluster and "" in self._worlds:
             raise PageError(f"unknown cluster '{cluster}'. Remove it: this site has only one")
         if cluster:
             _check_known("cluster", [cluster], self._worlds)
             return self._worlds[cluster]
         homes = {page.cluster for name in applications for page in self._names.find(name)}
+        homes = homes or {name for name, world in self._worlds.items() if block in list_listings(world)}
         first = next((name for name in self._worlds if name in homes), self._measured.subject.name)
         return self._worlds[first]
 
@@ -179,7 +210,8 @@ def _render_list(
 ) -> Markup:
     lists = open_lists(world)
     if key not in lists.tables:
-        return frame_tables((), [tr("This list isn't public.")])
+        is_private = world.site.is_private
+        return frame_tables((), [tr("This kind wasn't read here.") if is_private else tr("This list isn't public.")])
     only = applications[0] if applications and len(applications) == 1 else None
     rows = lists.select(key, only) if only else list(lists.tables[key].rows)
     if applications is not None:
@@ -189,7 +221,7 @@ def _render_list(
     sentences = [*unknown, *lists.describe_gaps([key], only)]
     if world.is_partly_read and not only:
         sentences.append(tr("This may be incomplete: a part of the repository wasn't read."))
-    if not (table or unknown):
+    if not (table or unknown or is_unread(lists.listings[key])):
         sentences.insert(0, tr("There's nothing to list here."))
     if not world.site.is_private:
         sentences.append(tr("What's private is left out."))

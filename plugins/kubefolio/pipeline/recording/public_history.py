@@ -47,7 +47,7 @@ def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: 
         return _keep_all
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
     recovered = {""} if set(decisions.protections) & set(_RECOVERY) else set()
-    for name in map(parse_measure_name, _list_named(settings, config_file)):
+    for name in map(parse_measure_name, list_named_measures(settings, config_file)):
         if name.cluster in ("", cluster):
             shown = name._replace(application=name.application and catalogue.refer(name.application))
             chosen.add(shown.in_cluster)
@@ -76,7 +76,7 @@ def _has_plain_snapshot(history: Path) -> bool:
     return bool(_read_committed(history.with_name(PUBLIC_FILE), "-t"))
 
 
-def _list_named(settings: Settings, config_file: Path) -> Collection[str]:
+def list_named_measures(settings: Settings, config_file: Path) -> Collection[str]:
     """Return the measures that the owner names in a badge, a target, a public page or a claim."""
     # These import the pages, which a collector doesn't need.
     from kubefolio.pipeline.own_pages.named_measures import find_measures  # noqa: PLC0415

@@ -19,6 +19,7 @@ from kubefolio.facts.problems import failed_sources
 from kubefolio.measures import Catalogue
 from kubefolio.pipeline.callbacks import Fault, Remark, Warn
 from kubefolio.pipeline.edition import Edition
+from kubefolio.pipeline.kind_counts import list_used_counts
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.reading.losses import lists_nothing
 from kubefolio.pipeline.recording.collected_history import skim_with_collected
@@ -125,6 +126,7 @@ def record_state(
     """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
     name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
     catalogue = replace(edition.adapt(catalogue), refer=Speller(replace(cluster, name=name), edition.names).refer)
+    catalogue = replace(catalogue, mentioned=(*catalogue.mentioned, *list_used_counts(settings, config_file)))
     is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
     path = Path(settings.history)
     had_conflict = is_in_conflict(path)

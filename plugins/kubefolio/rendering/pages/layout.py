@@ -18,6 +18,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.measures import Measurement
 from kubefolio.measures.fleet import SUMS
+from kubefolio.measures.named_kinds import find_counted_kind
 from kubefolio.rendering.components.encode import encode, fill, front_matter, page_meta, sentence
 from kubefolio.rendering.components.icons import FOLDER, SLUGS
 from kubefolio.rendering.components.links import (
@@ -97,7 +98,8 @@ def render_overview(
 ) -> Iterator[File]:
     """Yield the files about several clusters: the overview, the evidence, and JSON files."""
     world = World(FactSet(), site, ledger, taken=measured)
-    sums = {name: world.measured[name] for name in SUMS if name in world.measured}
+    added_up = (*SUMS, *filter(find_counted_kind, site.badges or ()))
+    sums = {name: world.measured[name] for name in added_up if name in world.measured}
     pasts = {cluster.name: cluster.past for cluster in fleet}
     pages = (build_overview(fleet, worlds, world.measured), *evidence(world, CLUSTERS, pasts))
     for page in pages:

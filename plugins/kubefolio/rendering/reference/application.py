@@ -10,7 +10,6 @@ from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.reference import Url
 from kubefolio.model.applications import Application
 from kubefolio.model.guesses import has_guessed_exposure, has_guessed_version
-from kubefolio.model.reference import LISTINGS
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill, finalize
 from kubefolio.rendering.components.links import relative
@@ -80,7 +79,7 @@ def render_own_rows(world: World, application: Application, page: str) -> Markup
         table = HtmlTable(lists, key, rows, page, names_application=False).render() if rows else Markup()
         if table and page == world.application_pages[application]:  # the owner's pages have their own headings
             heading = '<h3 id="list-{0}"><a href="#list-{0}">{1}</a></h3>'
-            tables.append(fill(heading, key, tr_known(LISTINGS[key].title)))
+            tables.append(fill(heading, key, encode(tr_known(lists.listings[key].title))))
         tables.append(table)
     return frame_tables(tables, lists.describe_gaps(lists.tables, application))
 

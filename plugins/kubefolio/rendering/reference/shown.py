@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -20,14 +21,15 @@ from kubefolio.facts.reference import ApplicationId, Cell, Code, Line, Reach, Ro
 from kubefolio.model.applications import Application
 from kubefolio.model.guesses import count_awaiting_helm
 from kubefolio.model.reach.ports import widest
-from kubefolio.model.reference import LISTINGS, list_tables
-from kubefolio.model.reference.definition import remark, show
+from kubefolio.model.reference import LISTINGS, index_listings, list_tables
+from kubefolio.model.reference.definition import Listing, remark, show
 from kubefolio.model.reference.hosts import can_browse
 from kubefolio.model.reference.scope import identify_application, index_listed
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.pages.application.source import find_forge
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import name_first
+from kubefolio.rendering.reference.named_kinds import describe_omissions
 from kubefolio.rendering.reference.wording import word_line
 
 COMMON_COLUMNS = {"application": mark("Application"), "namespace": mark("Namespace"), "file": mark("In Git")}
@@ -48,9 +50,16 @@ def has_lists(world: World) -> bool:
     return world.site.is_private or bool(world.facts.reference)
 
 
-def list_titles(key: str) -> dict[str, str]:
+def list_listings(world: World) -> Mapping[str, Listing[Any]]:
+    """Return the definitions of the lists that a site has pages for. Only the private one has the named kinds."""
+    if world.site.is_private:
+        return index_listings(world.facts)
+    return LISTINGS if has_lists(world) else {}
+
+
+def list_titles(key: str, listings: Mapping[str, Listing[Any]] = LISTINGS) -> dict[str, str]:
     """Return the English title of each column that a list can have."""
-    return {column.key: column.title for column in LISTINGS[key].columns} | COMMON_COLUMNS
+    return {column.key: column.title for column in listings[key].columns} | COMMON_COLUMNS
 
 
 class ShownLists:
@@ -65,7 +74,8 @@ class ShownLists:
         self._applications = index_listed(world.facts)
         self._offers_helm = world.site.is_private and count_awaiting_helm(world.facts) > 0
         tables = list_tables(world.facts) if has_lists(world) else _list_public_anyway(world)
-        self.tables = {table.key: self._prepare(table) for table in tables}
+        self.listings = list_listings(world) or LISTINGS
+        self.tables = {table.key: self._prepare(table) for table in tables if table.key in self.listings}
 
     def _prepare(self, table: Table) -> Table:
         rows = table.rows if self.site.shows_gaps else _drop_audit(table)
@@ -103,8 +113,11 @@ class ShownLists:
                 is_namespace_read = application and gap.partial and gap.partial.covers(application.namespace)
                 if not is_namespace_read:
                     unread_kinds[gap.cause].add(gap.kind)
-            if table.lacks_details and LISTINGS[table.key].newer_details:  # as in a snapshot from before the lists
-                yield tr_known(LISTINGS[table.key].newer_details)
+            listing = self.listings[table.key]
+            if table.lacks_details and listing.newer_details:  # as in a snapshot from before the lists
+                yield tr_known(listing.newer_details)
+            if listing.named_kind:
+                yield from describe_omissions(listing.named_kind, application)
         for cause, kinds in unread_kinds.items():
             named = name_first(sorted(kinds), _MAX_KINDS if application else len(kinds))
             yield tr(_CAUSES.get(cause, _OTHER_CAUSE), kinds=named)

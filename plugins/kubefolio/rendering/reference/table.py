@@ -10,7 +10,6 @@ from markupsafe import Markup
 
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.reference import FOLDED, Amount, Cell, Moment, Row
-from kubefolio.model.reference import LISTINGS
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.pages.parts import format_more
@@ -23,7 +22,7 @@ _MAX_APPLICATIONS = 3
 _LONG = 100
 _BATCH = 25
 """A longer list comes in batches of so many rows, which the browser skips while they're off the screen."""
-_SORTING = re.compile(r' data-sort="\w+"')
+_SORTING = re.compile(r' data-sort="[\w-]+"')
 _FOLD = '<details class="kf-fold"><summary>{} <span>{}</span></summary>{}</details>'
 
 
@@ -47,7 +46,7 @@ class HtmlTable:
         self._page = page
         self._has_small_print = not columns
         usual = (*self._table.columns, "application") if names_application else self._table.columns
-        titles = list_titles(key)
+        titles = list_titles(key, lists.listings)
         cells = {column: self._render_column(column) for column in columns or usual if column in titles}
         self._cells = {column: html for column, html in cells.items() if any(html)}
         self.titles = {column: tr_known(titles[column]) for column in self._cells}
@@ -120,13 +119,14 @@ class HtmlTable:
                 for anchor, row in zip(anchors, self._rows, strict=True)
             ]
         rows = [f'<tr role="row"{mark}>{" ".join(cells)} </tr>' for mark, *cells in zip(marks, *columns, strict=True)]
-        listing = LISTINGS[self._table.key]
+        listing = self._lists.listings[self._table.key]
         shown = sum(row.rank != FOLDED for row in self._rows)
         caption = self._render_caption(common)
-        table = _assemble(listing.key, tr_known(listing.title), heads, rows[:shown], caption) if shown else Markup()
+        style = "named" if listing.named_kind else listing.key
+        table = _assemble(style, tr_known(listing.title), heads, rows[:shown], caption) if shown else Markup()
         if folded := rows[shown:]:
             title = tr_known(listing.folded_title)
-            rest = _assemble(listing.key, title, [_SORTING.sub("", head) for head in heads], folded, caption)
+            rest = _assemble(style, title, [_SORTING.sub("", head) for head in heads], folded, caption)
             table += fill(_FOLD, title, len(folded), rest)
         return table
 
@@ -162,12 +162,12 @@ class HtmlTable:
         return [f"{start}>{html}</td>" for html in cells]
 
 
-def _assemble(key: str, title: str, heads: list[str], rows: list[str], caption: str) -> Markup:
+def _assemble(style: str, title: str, heads: list[str], rows: list[str], caption: str) -> Markup:
     is_long = len(rows) > _LONG
     size = _BATCH if is_long else _LONG
     batches = ("".join(rows[start : start + size]) for start in range(0, len(rows), size))
     body = '</tbody><tbody role="rowgroup" class="is-continued">'.join(batches)
-    classes = f"kf-ref kf-ref--{key} is-long" if is_long else f"kf-ref kf-ref--{key}"
+    classes = f"kf-ref kf-ref--{style} is-long" if is_long else f"kf-ref kf-ref--{style}"
     html = (
         f'<table class="{classes}" role="table" aria-label="{encode(title)}">{caption}'
         f'<thead role="rowgroup"><tr role="row">{" ".join(heads)} </tr></thead>'

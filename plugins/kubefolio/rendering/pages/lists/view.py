@@ -4,18 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import Any
 
 from markupsafe import Markup
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.factset import fields_of
-from kubefolio.model.reference import LISTINGS
+from kubefolio.model.reference.definition import Listing
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.rendering.reference.named_kinds import is_unread
 from kubefolio.rendering.reference.search import list_search_entries, name_anchors
-from kubefolio.rendering.reference.shown import has_lists, open_lists
+from kubefolio.rendering.reference.shown import has_lists, list_listings, open_lists
 from kubefolio.rendering.reference.table import HtmlTable
 
 _NEEDS = fields_of("kubernetes", "gitops")
@@ -38,11 +40,13 @@ class _View:
     """The label of each, by name."""
     columns: dict[str, str]
     table: Markup
+    is_unread: bool = False
+    """Whether it's a named kind that couldn't be read. A gap then says why."""
 
 
 def list_addresses(world: World) -> list[str]:
     """Return the address of each list; none if the site doesn't have them."""
-    return [_locate(world, key) for key in LISTINGS if has_lists(world)]
+    return [_locate(world, key) for key in list_listings(world)]
 
 
 def _locate(world: World, key: str) -> str:
@@ -53,26 +57,34 @@ def list_tabs(world: World, page: str) -> list[Link]:
     """Return the links from one list to all, beginning with that of the applications."""
     if not has_lists(world):
         return []
-    tabs = [Link(tr_known(listing.title), relative(page, _locate(world, key))) for key, listing in LISTINGS.items()]
+    listings = list_listings(world)
+    tabs = [Link(tr_known(listing.title), relative(page, _locate(world, key))) for key, listing in listings.items()]
     return [Link(tr("Applications"), relative(page, APPLICATIONS)), *tabs]
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
     """Return a page for each list."""
-    return tuple(_build_page(world, key) for key in LISTINGS if has_lists(world))
+    return tuple(_build_page(world, key) for key in list_listings(world))
+
+
+def _find_time(world: World, listing: Listing[Any]) -> datetime | None:
+    """Return when a list's facts were read. A named kind may be from an earlier reading than the others."""
+    own = listing.named_kind.counts.origin.observed_at if listing.named_kind else None
+    return own or world.applications_checked_at
 
 
 def _build_page(world: World, key: str) -> Page:
     lists = open_lists(world)
+    listing = lists.listings[key]
     rows = lists.tables[key].rows
     address = _locate(world, key)
     anchors = name_anchors(rows)
     table = HtmlTable(lists, key, rows, address)
     namespaces = sorted({row.namespace for row in rows} - {""})
     view = _View(
-        title=tr_known(LISTINGS[key].title),
-        description=tr_known(LISTINGS[key].description),
-        as_of=world.applications_checked_at,
+        title=tr_known(listing.title),
+        description=tr_known(listing.description),
+        as_of=_find_time(world, listing),
         is_declared=not world.has_cluster,
         is_public=not world.site.is_private,
         tabs=list_tabs(world, address),
@@ -82,6 +94,7 @@ def _build_page(world: World, key: str) -> Page:
         namespaces={name: world.site.labels.of_namespace(name) for name in namespaces},
         columns=table.titles,
         table=table.render(anchors),
+        is_unread=is_unread(listing),
     )
     entries = tuple(list_search_entries(rows, anchors, world.site))
     return Page(address, "lists/page.md.j2", view.title, view.description, view, _NEEDS, entries=entries)
