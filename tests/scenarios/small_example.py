@@ -23,6 +23,12 @@ def write_small_example(folder: Path, *, with_metrics: bool = False) -> None:
 
 @cache
 def _encode(*, with_metrics: bool) -> bytes:
+    return encode_snapshot(read_small_example(with_metrics=with_metrics))
+
+
+@cache
+def read_small_example(*, with_metrics: bool = False) -> FactSet:
+    """Return the facts of that snapshot."""
     example = read_example()
     kept = {
         field: replace(reading, value=tuple(filter(_is_kept, reading.value)))
@@ -31,7 +37,7 @@ def _encode(*, with_metrics: bool) -> bytes:
     }
     if not with_metrics:
         kept["queries"] = FactSet().queries
-    return encode_snapshot(replace(example, **kept))
+    return replace(example, **kept)
 
 
 def _is_kept(fact: object) -> bool:

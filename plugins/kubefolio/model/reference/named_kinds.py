@@ -15,6 +15,7 @@ from kubefolio.model.reference.definition import Column, Listing, remark, show
 from kubefolio.model.reference.scope import Scope, Subject
 
 _OUR_COLUMNS = ("name", "ready", "application", "namespace", "file")
+_VERBATIM = "{text}"
 _NOT_IN_KEY = re.compile(r"[\W_]+")
 
 
@@ -47,7 +48,7 @@ def define_listings(facts: FactSet, built_in: Container[str]) -> Iterator[Listin
 
 def _quote(text: str) -> Message:
     """Return a title from the cluster, which must not be translated even if we have the same word."""
-    return Message("{text}", text=text)
+    return Message(_VERBATIM, text=text)
 
 
 def _list_entries(kind: NamedKind, scope: Scope) -> Iterator[_Entry]:

@@ -130,7 +130,10 @@ class Scope:
         drafts = attempt(lambda: find_drafts(self.facts, kind)) if objects and not self.git else {}
         for subject in deployed:
             draft = None if isinstance(drafts, Missing) else drafts.get((subject.namespace, subject.name))
-            yield subject._replace(applications=self._identify_draft(draft)) if draft else subject
+            if draft:
+                yield subject._replace(applications=self._identify_draft(draft))
+            else:  # only Git can add to that: the other keys lack the API group, and may be a namesake's
+                yield subject if subject.file else subject._replace(applications=())
 
     def _identify_draft(self, draft: Draft) -> tuple[ApplicationId, ...]:
         """Return the application that a draft became, after the owner's corrections; none if it isn't listed."""
