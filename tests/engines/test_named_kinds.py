@@ -67,6 +67,7 @@ def name_applications(facts, key=MACHINES):
 @pytest.mark.parametrize("engine", ENGINES)
 def test_a_kind_has_a_page_a_block_rows_at_its_application_and_entries_in_the_search(engine, tmp_path):
     site = open_site(tmp_path / "site", VMS, engine=engine)
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
     site.write("docs/vms.md", f'# VMs\n\n{{{{ portfolio("{MACHINES}", namespace="immich", columns="name, Status") }}}}')
     files, _ = build(site, "--private")
     page = files[f"applications/lists/{MACHINES}/index.html"]
@@ -80,7 +81,7 @@ def test_a_kind_has_a_page_a_block_rows_at_its_application_and_entries_in_the_se
     assert ["quillvm", "True", "Running"] in read_rows(files["applications/immich/index.html"])
     assert READY in read_text(files["measures/index.html"])
     search = next(text for name, text in files.items() if name.endswith(("search_index.json", "search.json")))
-    assert all(word in search for word in ("attic--larkvm", "NoVolume", "Stopped"))
+    assert all(word in search for word in ("larkvm", "NoVolume", "Stopped"))
     assert not [name for name, text in files.items() if "<b>x" in text or "Guest <OS>" in text]
 
 

@@ -59,9 +59,11 @@ _FROM_THEME = {
 """Tokens that follow Material's and Zensical's colours. Other themes lack these, and get our usual ones."""
 
 
-def read_assets(*, look: bool) -> Iterator[tuple[str, str]]:
+def read_assets(*, look: bool, lists_kinds: bool = False) -> Iterator[tuple[str, str]]:
     """Yield path and text of each stylesheet and script; without `look`, they only style generated HTML."""
     pages = _join("css", *_BEFORE_PAGES, *list_stylesheets(), *_AFTER_PAGES) + icon_rules()
+    if lists_kinds:
+        pages += _join("css", "named_kinds")
     if look:
         yield STYLESHEET, _join("css", "tokens", "fonts", "elements", "frame", "prose", "authoring") + pages
         yield SCRIPT, _join("js", "site", "scroll")

@@ -132,7 +132,8 @@ def _place(file: File, site: Site, root: str = "") -> File:
 def render_shared(site: Site) -> Iterator[File]:
     """Yield styles, scripts and icons; with our own look they are where its templates expect them."""
     folder = "" if site.look else site.places.folder
-    yield from (File(f"{folder}{path}", text) for path, text in read_assets(look=site.look))
+    assets = read_assets(look=site.look, lists_kinds=site.is_private and bool(site.catalogue.kinds))
+    yield from (File(f"{folder}{path}", text) for path, text in assets)
     for slug in SLUGS:
         yield File(f"{folder}{FOLDER}{slug}.svg", _read_icon(slug))
 

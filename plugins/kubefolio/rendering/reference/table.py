@@ -22,6 +22,9 @@ _MAX_APPLICATIONS = 3
 _LONG = 100
 _BATCH = 25
 """A longer list comes in batches of so many rows, which the browser skips while they're off the screen."""
+_FITTING_COLUMNS = 6
+_WIDE = "wide"
+"""The style of a named kind's table that has more columns than that, and scrolls."""
 _SORTING = re.compile(r' data-sort="[\w-]+"')
 _FOLD = '<details class="kf-fold"><summary>{} <span>{}</span></summary>{}</details>'
 
@@ -122,7 +125,9 @@ class HtmlTable:
         listing = self._lists.listings[self._table.key]
         shown = sum(row.rank != FOLDED for row in self._rows)
         caption = self._render_caption(common)
-        style = "named" if listing.named_kind else listing.key
+        style = listing.key
+        if listing.named_kind:
+            style = _WIDE if len(heads) > _FITTING_COLUMNS else "named"
         table = _assemble(style, tr_known(listing.title), heads, rows[:shown], caption) if shown else Markup()
         if folded := rows[shown:]:
             title = tr_known(listing.folded_title)
@@ -163,11 +168,13 @@ class HtmlTable:
 
 
 def _assemble(style: str, title: str, heads: list[str], rows: list[str], caption: str) -> Markup:
-    is_long = len(rows) > _LONG
-    size = _BATCH if is_long else _LONG
+    is_long = len(rows) > _LONG and style != _WIDE  # batches need columns of equal width
+    size = _BATCH if is_long else len(rows)
     batches = ("".join(rows[start : start + size]) for start in range(0, len(rows), size))
     body = '</tbody><tbody role="rowgroup" class="is-continued">'.join(batches)
     classes = f"kf-ref kf-ref--{style} is-long" if is_long else f"kf-ref kf-ref--{style}"
+    if style == _WIDE:
+        classes += " kf-scroll"  # lets the keyboard reach it
     html = (
         f'<table class="{classes}" role="table" aria-label="{encode(title)}">{caption}'
         f'<thead role="rowgroup"><tr role="row">{" ".join(heads)} </tr></thead>'

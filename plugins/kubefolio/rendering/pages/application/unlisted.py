@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from kubefolio.core.language import tr
 from kubefolio.facts.delivery import RUNNING_KINDS
+from kubefolio.facts.kind_names import split_entry
 from kubefolio.facts.reference import ImageName
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.application.storage import name_claim
@@ -29,11 +30,21 @@ def list_unlisted(world: World, application: Application) -> Iterator[Detail]:
             yield from (Detail(tr("Host"), host) for host in list_served_hosts(application))
     if world.site.is_private and application.gitops:
         names_by_kind = defaultdict(list)
+        of_named_kinds = set(_list_named_objects(lists, application))
         for child in application.gitops.objects:
             has_row = child.kind in _WITH_ROWS and application.is_local
-            if not has_row:
+            if not has_row and (child.group, child.kind, child.namespace, child.name) not in of_named_kinds:
                 names_by_kind[child.kind].append(child.name)
         yield from (Detail(kind, name_first(names_by_kind[kind], _MAX_NAMES)) for kind in sorted(names_by_kind))
+
+
+def _list_named_objects(lists: ShownLists, application: Application) -> Iterator[tuple[str, str, str, str]]:
+    """Yield API group, Kind, namespace and name of each of an application's rows in the list of a named kind."""
+    for key, listing in lists.listings.items():
+        if listing.named_kind:
+            _, group = split_entry(key)
+            for row in lists.select(key, application):
+                yield group, listing.named_kind.kind, row.namespace, row.name
 
 
 def _list_images_without_row(lists: ShownLists, application: Application) -> Iterator[Detail]:
