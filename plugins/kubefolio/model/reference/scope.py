@@ -13,7 +13,7 @@ from kubefolio.facts.base import Missing, Reading, attempt
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
-from kubefolio.facts.named_kinds import NamedKind
+from kubefolio.facts.named_kinds import NamedKind, NamedObject
 from kubefolio.facts.network import DeclaredNetwork, Route
 from kubefolio.facts.reference import ApplicationId, Audience
 from kubefolio.facts.rendered import OBJECT_FIELDS, Rendered
@@ -124,16 +124,32 @@ class Scope:
         owners = self.find_owners(*users) or self.find_owners(key)
         return Subject(namespace, name, owners, self.files.get(key, ""), audience)
 
-    def describe_custom(self, kind: NamedKind, objects: Sequence[Tracked]) -> Iterator[Subject]:
+    def describe_custom(self, kind: NamedKind, objects: Sequence[NamedObject]) -> Iterator[Subject]:
         """Yield the subject of each object of a named kind. In a cluster, grouping finds its application."""
-        deployed = [self.describe((kind.kind, item.namespace, item.name)) for item in objects]
+        deployed = [self.describe(self._find_key(kind, row))._replace(namespace=row.namespace) for row in objects]
         drafts = attempt(lambda: find_drafts(self.facts, kind)) if objects and not self.git else {}
+        has_inventories = bool(seen(self.facts.argocd_applications, self.facts.flux_kustomizations))
         for subject in deployed:
             draft = None if isinstance(drafts, Missing) else drafts.get((subject.namespace, subject.name))
             if draft:
                 yield subject._replace(applications=self._identify_draft(draft))
-            else:  # only Git can add to that: the other keys lack the API group, and may be a namesake's
-                yield subject if subject.file else subject._replace(applications=())
+            elif has_inventories:  # they'd list it, so what Git has under its key is of another API group
+                yield subject._replace(applications=(), file="")
+            else:
+                yield subject
+
+    def _find_key(self, kind: NamedKind, row: NamedObject) -> Key:
+        """Return an object's key in Git, which gives its application's namespace even to a kind that has none."""
+        candidates = () if row.namespace else self._keys_by_name.get((kind.kind, row.name), ())
+        in_its_file = (key for key in candidates if row.file in ("", self.files[key]))
+        return next(in_its_file, (kind.kind, row.namespace, row.name))
+
+    @cached_property
+    def _keys_by_name(self) -> Mapping[tuple[str, str], Sequence[Key]]:
+        keys = defaultdict[tuple[str, str], list[Key]](list)
+        for kind, namespace, name in self.files:
+            keys[kind, name].append((kind, namespace, name))
+        return keys
 
     def _identify_draft(self, draft: Draft) -> tuple[ApplicationId, ...]:
         """Return the application that a draft became, after the owner's corrections; none if it isn't listed."""
