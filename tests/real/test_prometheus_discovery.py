@@ -23,6 +23,7 @@ from tests.real.conftest import pod, skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.prometheus import running_prometheus
 from tests.real.servers.tunnel import running_tunnel
+from tests.real.test_serve import until
 from tests.scenarios.clone import clone_demo, edit_config
 
 POD_ADDRESS = "192.0.2.1"
@@ -104,9 +105,11 @@ def test_try_reads_it_without_configuration(cluster, tmp_path, monkeypatch, capf
     monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
     with running(folder, "try", "-") as (said, _):
         url = re.search(r"Open (http://[\d.:]+)", said)[1]
-        about_the_data = urllib3.request("GET", f"{url}/data/").data.decode()
-    assert "<code>api.uptime</code>: Prometheus answered HTTP 422" in about_the_data
-    assert USING in capfd.readouterr().err
+        failure = "<code>api.uptime</code>: Prometheus answered HTTP 422"
+        until(lambda: failure in urllib3.request("GET", f"{url}/data/").data.decode())
+    printed = capfd.readouterr().err
+    assert USING in printed
+    assert "too many samples" in printed
 
 
 def test_without_the_right_it_says_how_else_to_connect(cluster):

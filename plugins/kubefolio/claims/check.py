@@ -57,6 +57,11 @@ class Verdict:
         return self.outcome == "holds" and self.taken is not None and self.taken.age is not None
 
     @property
+    def is_pending(self) -> bool:
+        """Whether it can't be told until a preview has read Prometheus."""
+        return self.outcome == "cannot-tell" and any(origin.is_pending for origin in self.origins)
+
+    @property
     def origins(self) -> tuple[Origin, ...]:
         return self.taken.origins if self.taken else ()
 

@@ -21,6 +21,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.core.errors import SettingsError
+from kubefolio.pipeline.reading.late_metrics import BEING_READ, WAS_READ
 from kubefolio.scaffold.layout import find_values
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
@@ -73,14 +74,22 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
     """
     context = click.get_current_context()
     last_level = logging.INFO
+    is_open = False
+    before_address: list[Finding] = []
 
     def on_log(level: int, text: str) -> None:
-        nonlocal last_level
+        nonlocal last_level, is_open
         has_stopped = last_level >= logging.ERROR
         last_level = level
         if match := re.fullmatch(r"Serving on (\S+?)/?", text):
             spinner.close()
+            is_open = True
+            show(before_address, err=True)
             when_built(match[1])
+        elif text.endswith(BEING_READ) and not is_open:
+            before_address.append(Finding("skipped", text))
+        elif text.endswith((BEING_READ, WAS_READ)):
+            show([Finding("ok" if text.endswith(WAS_READ) else "skipped", text)], err=True)
         elif text == "Reloading browsers" and not has_stopped:
             show([Finding("ok", "Updated")])
         elif level >= logging.WARNING:

@@ -29,7 +29,8 @@ def build_pod_meter(facts: FactSet, catalogue: Catalogue) -> PodMeter | None:
     memory = answer(facts, catalogue.by_id["pod.memory"])
     if is_by_workload or isinstance(memory, Missing) or memory.from_snapshot:
         return None
-    if facts.queries.origin.from_snapshot and not facts.pods.origin.from_snapshot:  # a workload outlasts its pods
+    is_older = facts.queries.origin.from_snapshot and not facts.pods.origin.from_snapshot
+    if is_older or facts.queries.origin.is_pending:  # a workload outlasts its pods
         return None
     return PodMeter(facts, None if isinstance(cpu, Missing) or cpu.from_snapshot else cpu, memory)
 

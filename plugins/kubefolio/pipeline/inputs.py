@@ -22,6 +22,7 @@ from kubefolio.measures import Catalogue
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.generate import render
 from kubefolio.pipeline.own_pages.written import LEDGER
+from kubefolio.pipeline.reading.late_metrics import LateMetrics, MetricsThreads
 from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.pipeline.rules import Problem
 from kubefolio.pipeline.steps import MeasuredSite, Setup, measure_site
@@ -57,18 +58,43 @@ class KeptResults:
         self._read_from: object = None
         self._is_expired = False
         self._results: dict[str, tuple[object, object]] = {}
+        self._late: LateMetrics | None = None
+        self._threads = MetricsThreads()
+        self.reading: LateMetrics | None = None
+        """While `read` calls for the sources, where their metrics are to come from; None to wait for them."""
 
-    def read(self, setup: Setup, read_sources: Callable[[], SiteFacts], *, is_preview: bool) -> SiteFacts:
-        """Return the kept facts if a preview may show them again, or else new ones."""
+    def read(
+        self, setup: Setup, read_sources: Callable[[], SiteFacts], *, is_preview: bool, polls_metrics: bool = False
+    ) -> SiteFacts:
+        """Return the kept facts if a preview may show them again, with any metrics that have arrived; or new ones."""
         inputs = _describe_reading(setup) if is_preview else None
+        late = LateMetrics(datetime.now(UTC), self._late) if is_preview and polls_metrics else None
         if is_preview and self._facts:
-            if self._were_read_from(inputs, setup.settings):
+            if self._late and self._late.has_news:
+                is_same = self._read_from == (inputs, _stamp_key(setup.settings))
+                if is_same and not self._is_expired:  # even after `refresh`, or slow metrics would never be shown
+                    late = self._late
+            elif self._were_read_from(inputs, setup.settings):
                 return self._facts
+            self._results = {}
             gc.collect()  # a preview runs for hours, and nothing else frees the facts of earlier builds
-        self._facts = read_sources()
+        self.reading = late
+        try:
+            self._facts = read_sources()
+        finally:
+            self.reading = None
+        self._late = late
         self._read_from = (inputs, _stamp_key(setup.settings))  # only now, since reading may create the key
         self._is_expired = False
         return self._facts
+
+    def poll_metrics(self) -> bool:
+        """Have Prometheus read for the kept facts, and return whether metrics have arrived since the last call."""
+        return self._threads.poll(list(self._late.requests.values()) if self._late else ())
+
+    def close(self) -> None:
+        """Stop reading Prometheus."""
+        self._threads.close()
 
     def has_facts_for(self, measured: MeasuredSite) -> bool:
         """Return whether the next build of this site would show the kept facts again."""
@@ -102,7 +128,7 @@ class KeptResults:
         last_inputs, result = self._results.get(name, (None, None))
         if inputs != last_inputs:
             result = step()
-            self._results = self._results | {name: (inputs, result)}  # a copy of this object keeps its own
+            self._results[name] = (inputs, result)
         return cast("_T", result)
 
 

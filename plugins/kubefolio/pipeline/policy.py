@@ -39,6 +39,8 @@ class Policy:
     """MkDocs pushes the site as soon as it's built."""
     ids_before: Mapping[str, str] = field(default_factory=dict)
     """The ID of each cluster in the site that gets replaced."""
+    polls_metrics: bool = False
+    """The preview builds again when metrics arrive, so no build waits for them."""
 
     @property
     def shows_last_data(self) -> bool:

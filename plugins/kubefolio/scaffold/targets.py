@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from kubefolio.claims import check_claims
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import CATALOGUE, Measurement, measure_all
 from kubefolio.rendering.portfolio.profile import ALL, Profile, Target, claim_targets
@@ -42,7 +42,10 @@ def propose_targets(config: str, facts: FactSet) -> str:
     lines = ["# targets:"]
     for measure, targets in _CANDIDATES.items():
         remark = "  # met today" if measure in met else ""
-        if isinstance(measured[measure.partition("/")[0]].value, Missing):
+        value = measured[measure.partition("/")[0]].value
+        if value == PENDING:
+            remark = "  # compare with the Reliability page"
+        elif isinstance(value, Missing):
             remark = "  # not measured yet: see kubefolio doctor"
         lines.append(f"#   - {{measure: {measure}, target: {met.get(measure, targets[0])}}}{remark}")
     return _LIST.sub(lambda listed: "".join(f"{listed[1]}{line}\n" for line in lines), config, count=1)

@@ -99,6 +99,18 @@ def delay(seconds: float) -> Fault:
     return act
 
 
+def hold_until(gate: threading.Event) -> Fault:
+    """Send the correct response once a gate is open."""
+
+    def act(wire: Wire, ask: Callable[[], Answer]) -> None:
+        while not gate.is_set():
+            if not wire.wait(0.02):
+                return
+        reply(ask())(wire, ask)
+
+    return act
+
+
 def drip(bytes_per_s: int) -> Fault:
     """Send the correct response slowly, in twenty pieces per second."""
     size = max(1, bytes_per_s // _PIECES_PER_S)

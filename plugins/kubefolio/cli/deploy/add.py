@@ -91,7 +91,8 @@ def _read_own_cluster() -> TargetCluster:
     if settings.is_example:
         return TargetCluster()
     with override(edition="private"):
-        return TargetCluster(OwnSite().edition.clusters[0].facts, settings.sources.kubernetes)
+        facts = OwnSite(reads_metrics=False).edition.clusters[0].facts
+    return TargetCluster(facts, settings.sources.kubernetes)
 
 
 def read_target_cluster() -> TargetCluster:

@@ -54,6 +54,14 @@ def run_after_all(config: MkDocsConfig, event: str, listener: Callable[..., obje
     config.plugins.events[event].append(listener)
 
 
+def is_reloading() -> bool:
+    """Return whether the caller runs in a preview that will build again. No event tells of `--no-livereload`."""
+    for frame, _ in traceback.walk_stack(None):
+        if frame.f_code.co_name == "serve" and frame.f_globals["__name__"].endswith(".commands.serve"):
+            return bool(frame.f_locals.get("livereload"))
+    return False
+
+
 def replace_builder(server: LiveReloadServer, builder: Callable[[], None]) -> None:
     """Let the server call another function when a watched file changes."""
     server.builder = builder

@@ -81,6 +81,10 @@ class PreviewBuilder:
     def __call__(self) -> None:
         """Bring the served site up to date."""
         inputs = self._read_inputs()  # first, so that a save from now on counts as another change
+        if inputs == self._shown:  # nothing was saved, as when metrics arrive
+            internals.let_requests_in(self._server, reloads=False)
+            self._build_in_background()
+            return
         inputs = self._wait_for_editor(inputs)
         pages = self._try_saved(inputs)
         self._shown = inputs

@@ -9,12 +9,12 @@ import shutil
 import socket
 import time
 from collections.abc import Callable, Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from threading import Thread
 from urllib.parse import quote
 
-from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, list_plugins, read_options
 from kubefolio.core.errors import KubefolioError, PublishError
 from kubefolio.engines.copies import BuiltPage, name_encrypting, wants_copies, write_copies
 from kubefolio.engines.enter_key import EnterKey
@@ -71,11 +71,12 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
     def log_problem(problem: Problem) -> None:
         on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
 
-    content = Content(Policy(is_serving=True))
+    has_translations = bool(read_options(file, LANGUAGES_PLUGIN).get("also"))  # only the start builds them
+    content = Content(Policy(is_serving=True, polls_metrics=not has_translations))
     content.log.on_problem = log_problem
     key = EnterKey()
     key.read(content.watched)
-    with new_project(file) as project:
+    with new_project(file) as project, closing(content.kept):
         shown = _write_all(file, project, content)[0]
         content.check_pages()
         times = _read_times(file.parent, shown.docs)
@@ -95,7 +96,8 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     on_log(logging.WARNING, "Zensical keeps the macros' old files. To update them, serve again")
                 before = times
                 times = _read_times(file.parent, shown.docs)
-                if content.watched.have_changed() or times != before:
+                has_metrics = content.kept.poll_metrics()
+                if content.watched.have_changed() or times != before or has_metrics:
                     if key.was_pressed():
                         shown.content.kept.expire()
                     shown = _write_again(file, project, shown, on_log)
@@ -108,7 +110,6 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
 def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> Language:
     """Write the pages again, and return their site; after a mistake, the one that's still shown."""
     content = copy.copy(shown.content)  # Zensical may be rendering from it
-    content.kept = copy.copy(content.kept)
     try:
         language = Language(file, content=content)
         answer_from(content)

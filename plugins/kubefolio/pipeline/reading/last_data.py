@@ -24,7 +24,7 @@ from kubefolio.core.errors import SnapshotError
 from kubefolio.core.files import cache_folder, read_if_there, write_whole
 from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
-from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.base import NOT_RECORDED, PENDING, Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
@@ -146,6 +146,8 @@ class LastData:
         policy = self._policy
         if not self.is_kept:
             return live
+        if live.queries.origin.is_pending:
+            return self._keep_earlier_metrics(live, warn)
         file = self.locate(cluster_of(live))
         if not policy.shows_last_data and wants_track_record(self._settings, self._config_file):
             live = _carry_track_record(live, file)
@@ -161,6 +163,16 @@ class LastData:
                 folder = make_private_folder(_find_folder(self._config_file))
                 (folder / file.name).symlink_to(file)
         return facts
+
+    def _keep_earlier_metrics(self, live: FactSet, warn: Warn) -> FactSet:
+        """Keep all but the pending metrics, and return the facts with the last ones, if there are any."""
+        outlines = filter(None, map(_read_outline, self._list_files(self._sources)))
+        earlier = next((last.queries for last in outlines if not is_other_cluster(last, live)), live.queries)
+        if isinstance(earlier.value, Missing):
+            unrecorded = Reading[Any](NOT_RECORDED, Origin("prometheus", ""))
+            return replace(self.keep(replace(live, queries=unrecorded), warn), queries=live.queries)
+        facts = self.keep(replace(live, queries=earlier), warn)
+        return replace(facts, queries=Reading(earlier.value, replace(earlier.origin, failure=PENDING)))
 
     def _write(self, facts: FactSet, file: Path) -> None:
         make_private_folder(self._folder)

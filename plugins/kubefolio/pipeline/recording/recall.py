@@ -35,6 +35,12 @@ def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> 
     return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {exposure}", downtime=downtime)
 
 
+def describe_memory(settings: CollectingOptions) -> tuple[object, ...]:
+    """Return the options that `recall_uptime` depends on."""
+    traffic = (settings.public or Decisions()).traffic
+    return settings.history, settings.rebuilt_from, settings.edition, settings.aliases, settings.exposure, traffic
+
+
 def fingerprint_uptime(key: bytes | None, text: str) -> str:
     """Return what stands for a probe or a Service in the history; empty without a key."""
     if key is None:

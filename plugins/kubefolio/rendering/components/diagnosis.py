@@ -9,8 +9,8 @@ from kubefolio.measures import Measurement
 
 NO_DATA = Message("there's no data for it")
 _PARTLY_READ = Message("only a part of its data is known")
-_FOR_ALL = ("failed", "withheld")
-"""A source that's down, and a value that the owner keeps private."""
+_FOR_ALL = ("failed", "pending", "withheld")
+"""A source that's down or still being read, and a value that the owner keeps private."""
 
 
 def hide_reason(missing: Missing) -> Missing:

@@ -12,7 +12,7 @@ import msgspec
 
 from kubefolio.core.frozen import frozen
 from kubefolio.core.language import mark, tr, tr_known
-from kubefolio.facts.base import Cause, Missing, Partial, Reading
+from kubefolio.facts.base import PENDING, Cause, Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
@@ -37,6 +37,7 @@ CAUSES = {
     "not-dumped": mark("not in the dump"),
     "not-recorded": mark("not recorded"),
     "not-reported": mark("not reported"),
+    "pending": mark("being read"),
     "undecidable": mark("can't be known"),
 }
 
@@ -146,6 +147,9 @@ def _describe_reading(name: str, reading: Reading[object], *, has_count: bool) -
     if isinstance(reading.value, Missing):
         result = tr(CAUSES[reading.value.cause])
         detail = tr_known(reading.value.missing)
+    elif origin.is_pending:
+        result = tr(CAUSES["pending"])
+        detail = tr_known(PENDING.missing)
     elif origin.from_snapshot:
         reason = tr_known(origin.failure.missing) if origin.failure else ""
         result = tr("{count}, from the snapshot", count=len(reading.value)) if has_count else tr("Snapshot")
