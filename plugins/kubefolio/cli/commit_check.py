@@ -46,7 +46,7 @@ from kubefolio.sources.kubernetes.reach import find_obstacles, identify_cluster
 
 _PATIENCE_S = 4.5
 """With the half second that late attempts get to end, a commit waits for five seconds."""
-_NOT_ASKED = unread(Missing("a commit doesn't wait for it", "failed"))
+_NOT_ASKED = Missing("a commit doesn't wait for it", "failed")
 _MAX_NAMED = 3
 _EARLIER = "your last snapshot or build"
 _NO_NAMES = "none of the site's private names are known here. While its sources answer, run: kubefolio check"
@@ -89,7 +89,11 @@ class CommittedSite(OwnSite):
         elif sources.gitops:  # it's a folder, or the only source of names
             in_git = _read(SourcesSettings(gitops=sources.gitops), own)
             facts = _take_fields(facts, in_git, fields_of("gitops"))
-        return _take_fields(facts, _NOT_ASKED, not_asked)
+            if not sources.kubernetes:
+                facts = _take_fields(facts, in_git, ["named_kinds"])
+        if not facts.named_kinds:
+            not_asked += ("named_kinds",)
+        return _take_fields(facts, unread(_NOT_ASKED, own.kinds), not_asked)
 
     def _add_present_names(self, clusters: dict[str, Settings]) -> None:
         sources_of_names = []
@@ -216,7 +220,8 @@ def _use_snapshots(settings: Settings, files: dict[str, str]) -> Settings:
 
 def _read(sources: SourcesSettings, own: Settings) -> FactSet:
     with working("Reading"):
-        return read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore, splits=own.applications.splits)
+        now = datetime.now(UTC)
+        return read_sources(sources, CATALOGUE, now, ignore, ignore, splits=own.applications.splits, kinds=own.kinds)
 
 
 def _take_fields(facts: FactSet, source: FactSet, fields: Sequence[str]) -> FactSet:

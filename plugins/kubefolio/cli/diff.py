@@ -349,7 +349,7 @@ def _read_commit(settings: Settings, commit: str | None) -> FactSet:
     """Return what a commit would deploy, of the site's GitOps repository or the one that this folder is in."""
     around = GitopsSettings(url=run("git", "rev-parse", "--show-cdup") or ".")
     source = msgspec.structs.replace(settings.sources.gitops or around, ref=commit)
-    only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications)
+    only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications, kinds=settings.kinds)
     told = list[str]()
     facts = collect(only, datetime.now(UTC), warn=told.append)
     if isinstance(missing := facts.repository.value, Missing):

@@ -177,10 +177,10 @@ class Settings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Files in docs/ that only the private site has: a pattern on each line, as in MkDocs' `exclude_docs`."""
     default_target: bool = True
     """Whether an availability that has no target in `portfolio.targets` is judged against 99.9%."""
-    kinds: tuple[_KindEntry, ...] = ()
-    """Custom resources to list on the private site and to count, each by the name of its CRD."""
     cluster_names: tuple[str, ...] = ()
     """No option: in the settings for one of several clusters, its name and then those of the others."""
+    kinds: tuple[_KindEntry, ...] = ()
+    """Custom resources to list on the private site and to count, each by the name of its CRD."""
 
     @property
     def hardware_by_cluster(self) -> Hardware:

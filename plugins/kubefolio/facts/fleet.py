@@ -9,7 +9,8 @@ import msgspec
 
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Reading
-from kubefolio.facts.factset import FactSet, cluster_of, readings
+from kubefolio.facts.factset import KUBERNETES, FactSet, cluster_of, readings
+from kubefolio.facts.named_kinds import lose_kinds
 from kubefolio.facts.past.history import NO_HISTORY, History, State
 
 
@@ -38,10 +39,13 @@ Fleet = tuple[Cluster, ...]
 """All clusters of a site, in the owner's order."""
 
 
-def unread(reason: Missing) -> FactSet:
-    """Return facts that are all Missing, for the same reason."""
+def unread(reason: Missing, kinds: Iterable[str] = ()) -> FactSet:
+    """Return facts that are all Missing, for the same reason. `kinds` are the entries of that option."""
     nothing: dict[str, Reading[Any]] = {name: Reading(reason, reading.origin) for name, reading in readings(FactSet())}
-    return msgspec.structs.replace(FactSet(edition="public"), **nothing)  # there is nothing to hide in it
+    named = lose_kinds(kinds, reason, KUBERNETES.origin)
+    return msgspec.structs.replace(
+        FactSet(edition="public", named_kinds=named), **nothing
+    )  # there is nothing to hide in it
 
 
 def find_twins(fleet: Iterable[tuple[str, FactSet]]) -> Iterator[tuple[str, str]]:

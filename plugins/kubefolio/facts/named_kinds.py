@@ -4,18 +4,22 @@
 They aren't among `readings(facts)`, so a kind that's missing never makes its cluster count as failed.
 """
 
+from collections.abc import Iterable
 from typing import Literal
 
 import msgspec
 
-from kubefolio.facts.base import Reading, Untrusted
+from kubefolio.facts.base import Missing, Origin, Reading, Untrusted
 from kubefolio.facts.editions import Private, Public
+from kubefolio.facts.kind_names import list_full_names
 from kubefolio.facts.workloads import Tracked
 
 MAX_ROWS = 1000
 """Rows of one kind. The counts include the objects beyond them."""
 MAX_CELL = 120
 """Characters of a cell or a reason. A longer one is cut, and ends in an ellipsis."""
+LEFT_OUT = Untrusted("…")
+"""Stands for the rest of a long cell, and for a credential."""
 
 Readiness = Literal["True", "False", "Unknown", ""]
 """The status of the condition `Ready`. Empty if the object has no such condition, which doesn't make it unready."""
@@ -24,8 +28,8 @@ Readiness = Literal["True", "False", "Unknown", ""]
 class NamedObject(Tracked, frozen=True, kw_only=True, omit_defaults=True):
     """A row. Nothing else of an object is stored.
 
-    In a cluster, `owner` and `tracking` lead to its application, as for any other object. From Git, its Kind, namespace
-    and name are in the `Rendered.files` of its application.
+    In a cluster, `owner` and `tracking` lead to its application, as for any other object. From Git, its Kind, name and
+    file are in the `Rendered.files` of its application, which gives a namespace even to kinds that have none.
     """
 
     ready: Public[Readiness] = ""
@@ -75,3 +79,8 @@ class NamedKind(msgspec.Struct, frozen=True, omit_defaults=True):
     """
     has_only_total: Public[bool] = False
     """Set in a public snapshot if the site doesn't use the number of ready objects. An unused kind isn't in it."""
+
+
+def lose_kinds(entries: Iterable[str], reason: Missing, origin: Origin) -> tuple[NamedKind, ...]:
+    """Return the kinds of a source that can't be read at all."""
+    return tuple(NamedKind(name, Reading(reason, origin)) for name in list_full_names(entries))

@@ -21,6 +21,18 @@ UNKNOWN_REPLICAS = -1
 """Of a workload whose manifest has a variable in place of the number, or leaves it to an autoscaler."""
 
 
+class CustomManifest(msgspec.Struct, frozen=True):
+    """An object in the API group of a kind that the owner names."""
+
+    group: Private[Untrusted]
+    kind: Private[Untrusted]
+    namespace: Private[Untrusted]
+    """Its own, or else its application's."""
+    name: Private[Untrusted]
+    file: Private[Untrusted]
+    has_own_namespace: Public[bool] = True
+
+
 class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     """What Git has for one application in one environment, without guesses. Most fields are FactSet's."""
 
@@ -63,7 +75,9 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     kopiur_repositories: Private[tuple[BackupRepository, ...]] = ()
     kopiur_cluster_repositories: Private[tuple[BackupRepository, ...]] = ()
     k8up_schedules: Private[tuple[ResticSchedule, ...]] = ()
+    custom: Private[tuple[CustomManifest, ...]] = ()
+    """Empty once its source has made the rows of the named kinds."""
 
 
-_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules", "start_secrets")
+_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules", "start_secrets", "custom")
 OBJECT_FIELDS = tuple(field for field in Rendered.__struct_fields__ if field not in _OWN_FIELDS)

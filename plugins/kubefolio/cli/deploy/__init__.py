@@ -142,7 +142,7 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     cluster = settings.sources.kubernetes or KubernetesSettings()
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
     with working("Reading"):
-        facts = read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore)
+        facts = read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore, kinds=settings.kinds)
     return state_exposure(facts, settings.exposure)
 
 

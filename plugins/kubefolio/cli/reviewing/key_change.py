@@ -185,6 +185,7 @@ def _read_cluster(settings: Settings, translation: _Translation) -> FactSet:
             recall=recall,
             splits=settings.applications.splits,
             exposure=settings.exposure,
+            kinds=settings.kinds,
         )
     refuse_unread(facts, "the site keeps its old key", warnings)
     return facts

@@ -42,6 +42,7 @@ from kubefolio.pipeline.reading.losses import (
     list_lacking,
     lists_nothing,
 )
+from kubefolio.pipeline.reading.named_kinds import complete_named
 from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -285,7 +286,8 @@ def _list_earlier_files(file: Path, config_file: Path, policy: Policy) -> list[P
 
 def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_loss: bool) -> FactSet:
     """Return the live facts, with those of the first file of the same cluster for what can't be read now."""
-    if not any(find_shortfall(reading) for _, reading in readings(live)):
+    asked = [reading for _, reading in readings(live)] + [kind.counts for kind in live.named_kinds]
+    if not any(map(find_shortfall, asked)):
         return live
     for file in files:
         try:
@@ -303,14 +305,16 @@ def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
     # A reinstalled cluster refuses the old service account, but still says which kinds it lacks, such as Velero's.
     # That would erase the old cluster's backups. So if nothing can be listed, every kind counts as unreadable.
     lockout = find_shortfall(live.deployments) if lists_nothing(live) else None
-    replacements = {}
-    for name, reading in readings(live):
-        recorded = getattr(last, name)
+
+    def choose(reading: Reading[Any], recorded: Reading[Any]) -> Reading[Any]:
         shortfall = find_shortfall(reading) or (lockout if reading.origin.source == "kubernetes" else None)
         is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
         if shortfall and (is_lost or is_failure(shortfall)):
-            replacements[name] = stand_in(recorded, shortfall) or reading
-    return replace(live, **replacements)
+            return stand_in(recorded, shortfall) or reading
+        return reading
+
+    replacements = {name: choose(reading, getattr(last, name)) for name, reading in readings(live)}
+    return replace(live, named_kinds=complete_named(live, last, choose), **replacements)
 
 
 def _extent(reading: Reading[Any]) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
@@ -16,9 +16,10 @@ from kubefolio.core.terminal import is_ci_job
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.facts.factset import FactSet, forget_results
+from kubefolio.facts.factset import KUBERNETES, NO_CLUSTER, FactSet, forget_results
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.metrics import Query
+from kubefolio.facts.named_kinds import NamedKind, lose_kinds
 from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
 from kubefolio.facts.problems import SourceProblem, sum_up_charts
 from kubefolio.measures import Catalogue
@@ -76,16 +77,26 @@ def read_sources(
     recall: Callable[[FactSet], Memory] | None = None,
     splits: tuple[Split, ...] = (),
     exposure: StatedExposure | None = None,
+    kinds: Sequence[str] = (),
 ) -> FactSet:
     """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
 
     `recall` returns the uptime that's already known of a cluster, and `exposure` helps to tell its public services.
     """
-    fields: dict[str, Reading[Any]] = {}
+    fields: dict[str, Any] = {}
     if sources.kubernetes:
-        fields |= kubernetes.read(sources.kubernetes, now, progress, warn)
+        fields |= kubernetes.read(sources.kubernetes, now, progress, warn, kinds)
     if sources.gitops:
-        fields |= _read_gitops(sources.gitops, now, progress, warn, splits)
+        # The cluster decides the named kinds. Git only needs them then to keep their objects out of its cache.
+        warn_of_named = ignore if sources.kubernetes else warn
+        fields = (
+            _read_gitops(sources.gitops, now, progress, warn, splits, kinds=kinds, warn_of_named=warn_of_named) | fields
+        )
+    if kinds:
+        from kubefolio.privacy.cells import clean_kind  # noqa: PLC0415  # few sites need it
+
+        named = fields.get("named_kinds") or lose_kinds(kinds, NO_CLUSTER, KUBERNETES.origin)
+        fields["named_kinds"] = tuple(map(clean_kind, named))
     cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
     if not sources.prometheus:
         return cluster
@@ -130,18 +141,29 @@ def add_metrics(
 
 
 def _read_gitops(
-    source: GitopsSettings, now: datetime, progress: Progress, warn: Warn, splits: tuple[Split, ...]
-) -> dict[str, Reading[Any]]:
+    source: GitopsSettings,
+    now: datetime,
+    progress: Progress,
+    warn: Warn,
+    splits: tuple[Split, ...],
+    *,
+    kinds: Sequence[str],
+    warn_of_named: Warn,
+) -> dict[str, Any]:
     from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
 
     origin = Origin("gitops", source.path or "/", now)
     told: list[str] = []
     report_progress("following the repository's manifests")
     try:
-        repository = read_repository(source, cache_folder(), told.append, splits)
+        repository = read_repository(source, cache_folder(), told.append, splits, kinds, warn_of_named)
     except SourceError as error:
         warn(SourceProblem.of_error("gitops", error))
-        return {field: Reading(Missing(error.reason, "failed"), origin) for field in GITOPS_FIELDS}
+        failure = Missing(error.reason, "failed")
+        return {
+            **dict.fromkeys(GITOPS_FIELDS, Reading[Any](failure, origin)),
+            "named_kinds": lose_kinds(kinds, failure, origin),
+        }
     finally:
         for warning in sum_up_charts(told):
             warn(warning)
@@ -151,7 +173,13 @@ def _read_gitops(
         warn(f"gitops: {problem.file}: {problem.message}")
     if others := over_limit[_MAX_NAMED:]:
         warn(f"gitops: and {len(others)} more at a limit")
-    return list_gitops_readings(repository, origin)
+    named = tuple(_add_origin(kind, origin) for kind in repository.named_kinds)
+    return {**list_gitops_readings(repository, origin), "named_kinds": named}
+
+
+def _add_origin(kind: NamedKind, origin: Origin) -> NamedKind:
+    origin = msgspec.structs.replace(origin, partial=kind.counts.origin.partial)
+    return msgspec.structs.replace(kind, counts=Reading(kind.counts.value, origin))
 
 
 def list_gitops_readings(repository: GitopsFacts, origin: Origin) -> dict[str, Reading[Any]]:

@@ -1,7 +1,7 @@
 """Read what a GitOps repository declares, without a cluster, and without running anything in it."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from itertools import chain
 from pathlib import Path
@@ -14,6 +14,8 @@ from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.dependencies import Connection
 from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.kind_names import list_full_names, split_entry
+from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import (
     ApplicationVersions,
@@ -84,6 +86,8 @@ class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
     """The sync waves or `dependsOn` steps in which each parent deploys its applications, if there are several."""
     history: History | None = None
     """The commit history; None for a plain folder, or if Git's log can't be read, which `problems` then says."""
+    named_kinds: tuple[NamedKind, ...] = ()
+    """Their origins lack the path and the time."""
 
 
 def read(
@@ -91,11 +95,14 @@ def read(
     cache_dir: Path | None,
     warn: Callable[[str], None] = lambda _: None,
     splits: tuple[Split, ...] = (),
+    named: Sequence[str] = (),
+    warn_of_named: Callable[[str], None] = lambda _: None,
 ) -> GitopsFacts:
     """Read a repository, or raise SourceError.
 
     `cache_dir` keeps fetched objects, parsed files, charts and what the log said between runs.
     `warn` gets what Helm says when it fails.
+    `named` is the option `kinds`, and `warn_of_named` gets a line for each entry that Git lacks.
     """
     with ExitStack() as stack:
         opened = stack.enter_context(checkout.opened(settings, cache_dir))
@@ -114,6 +121,7 @@ def read(
         for _ in range(MAX_PASSES):
             repo = Repo(opened.tree, cache, settings, revisions, charts)
             repo.splits = splits
+            repo.named_groups = frozenset(split_entry(name)[1] for name in list_full_names(named))
             files = list(repo.list_paths())
             facts = _read_deployed(repo, files, opened)
             if not (charts and charts.render_missing(repo.helm_requests)):
@@ -124,6 +132,8 @@ def read(
         if repo.work.has_run_out:
             problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
             warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work (for try: --max-work)"))
+        if named:
+            facts = _add_named_kinds(facts, named, list(chain.from_iterable(map(repo.objects, files))), warn_of_named)
         documents = tuple(
             DeclaredDocument(
                 Untrusted(obj.file),
@@ -154,6 +164,20 @@ def read(
             history=history,
             problems=tuple(sorted(repo.problems)),
         )
+
+
+def _add_named_kinds(
+    facts: GitopsFacts, named: Sequence[str], written: list[Obj], warn: Callable[[str], None]
+) -> GitopsFacts:
+    from kubefolio.sources.gitops.describe import named_kinds  # noqa: PLC0415  # few sites need it
+
+    deployed = named_kinds.Deployed(facts.repository, facts.declared, facts.sets)
+    return msgspec.structs.replace(
+        facts,
+        named_kinds=named_kinds.read_named_kinds(named, deployed, written, warn),
+        declared=named_kinds.forget_manifests(facts.declared),
+        retired=named_kinds.forget_manifests(facts.retired),
+    )
 
 
 @contextmanager

@@ -22,6 +22,7 @@ from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NOT_IN_DUMP
+from kubefolio.facts.kind_names import list_full_names
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.integrations import Kind
 from kubefolio.integrations.shared.common import is_custom_group
@@ -43,23 +44,31 @@ def read_dump(
     now: datetime,
     warn: Callable[[str], None] = lambda _: None,
     max_work: float = math.inf,
-) -> dict[str, Reading[Any]]:
+    named: Sequence[str] = (),
+) -> dict[str, Any]:
     """Return the readings in a file, folder or archive, as of when it was saved. `warn` gets each damaged file.
+
+    With the entries of the option `kinds` as `named`, the result also has the field `named_kinds`.
 
     Raises:
         SourceError: nothing can be read, or the dump exceeds a limit.
     """
     contents = Contents(KindIndex(kinds), Allowance(max_work), now)
+    if named:
+        from kubefolio.sources.kubernetes.dump_named import NamedContents  # noqa: PLC0415  # few sites need it
+
+        contents.named = NamedContents(named)
     with open_dump(path, contents.allowance) as files:
         for file in files:
             contents.add_file(file)
     contents.parse_waiting()
     parts = list(chain.from_iterable(contents.parts.values()))
     if not any(part.objects for part in parts):
-        step = "Save some: kubectl get nodes,all,ingresses,pvc -A -o yaml"
+        wanted = ",".join(("nodes,all,ingresses,pvc", *list_full_names(named)))
+        step = f"Save some: kubectl get {wanted} -A -o yaml"
         empty = SourceError(f"kubernetes: {path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
         raise next(iter(contents.errors.values()), empty)
-    dump = _Dump(contents, parts)
+    dump = Dump(contents, parts)
     costly = {part.path for part in parts if part.is_damaged}
     for name, error in contents.errors.items():
         if name in costly or not dump.is_bundle:  # a bundle has files of all sorts
@@ -69,19 +78,26 @@ def read_dump(
     readings = {kind.field: dump.read(kind, saved) for kind in kinds}
     contents.allowance.spend_on_selectors(msgspec.structs.replace(FactSet(), **readings))
     version = (contents.version,) if contents.version else NO_VERSION
-    return {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True)), **readings}
+    fields: dict[str, Any] = {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True))}
+    if contents.named:
+        fields["named_kinds"] = contents.named.read(dump, Origin("kubernetes", "", saved), warn)
+    return fields | readings
 
 
-class _Dump:
+class Dump:
     """Says how much of each kind the files have: tools don't record what they were asked for."""
 
     def __init__(self, contents: Contents, parts: Sequence[Part]) -> None:
+        """Take what the files hold, and the parts of all kinds in it."""
         self._contents = contents
         self.is_bundle = any(BUNDLE_OBJECTS in part.path.parts for part in parts)
         self._saved_namespaces = {namespace for part in parts for namespace, _ in part.objects if namespace}
         self._saved_namespaces.update(part.path.stem for part in parts if is_of_one_namespace(part.path))
         self._known_namespaces = self._saved_namespaces | self._list_names("namespaces")
         self._definitions = self._list_names("custom_resource_definitions")
+        of_definitions = contents.parts["custom_resource_definitions"]
+        self._has_all_definitions = bool(of_definitions) and not any(part.is_damaged for part in of_definitions)
+        self.has_custom_objects = contents.has_custom_objects
         self._has_all_namespaces = self._looks_whole()
 
     def _list_names(self, field: str) -> set[str]:
@@ -97,16 +113,19 @@ class _Dump:
         return "kube-system" in self._saved_namespaces and len(self._saved_namespaces) > 1
 
     def read(self, kind: Kind, saved: datetime) -> Reading[Any]:
+        """Return the objects of a kind, with what they may lack."""
         origin = Origin("kubernetes", kind.path(kind.versions[0]), saved)
         parts = self._contents.parts[kind.field]
-        if not any(part.objects or part.is_damaged for part in parts) and self._lacks_definition(kind):
+        if not any(part.objects or part.is_damaged for part in parts) and self._is_absent(kind):
             return Reading(Missing(Message("the cluster does not serve {kind}", kind=kind.label), "absent"), origin)
         if not parts and not self._is_left_out_if_empty(kind):
             return Reading(Missing(Message(NOT_IN_DUMP, kind=kind.label), "not-dumped"), origin)
-        reason = SOME_NAMESPACES
-        if any(part.is_damaged for part in parts):
-            reason = Missing(Message("a file of the dump with {kind} is damaged", kind=kind.label), "not-dumped")
-        namespaces = self._find_covered(kind, parts)
+        reason = self.explain_gap(kind.label, parts)
+        namespaces = self.find_covered(
+            parts,
+            may_have_namespaces="namespace" in kind.fact.__struct_fields__,
+            is_left_out_if_empty=self._is_left_out_if_empty(kind),
+        )
         if namespaces == set():
             return Reading(reason, origin)
         listing = _join(kind, parts)
@@ -116,18 +135,26 @@ class _Dump:
         origin = msgspec.structs.replace(origin, partial=partial, ignored_fields=tuple(sorted(listing.ignored_fields)))
         return Reading(tuple(listing.facts), origin)
 
-    def _find_covered(self, kind: Kind, parts: Sequence[Part]) -> set[str] | None:
+    def explain_gap(self, kind: str, parts: Sequence[Part]) -> Missing:
+        """Return why the files may lack objects of a kind."""
+        if any(part.is_damaged for part in parts):
+            return Missing(Message("a file of the dump with {kind} is damaged", kind=kind), "not-dumped")
+        return SOME_NAMESPACES
+
+    def find_covered(
+        self, parts: Sequence[Part], *, may_have_namespaces: bool, is_left_out_if_empty: bool
+    ) -> set[str] | None:
         """Return the namespaces in which the dump has every object of a kind; None if it has them in all."""
         lost = {self._find_namespace(part) for part in parts if part.is_damaged}
         if "" in lost:
             return set()
         namespaces = {namespace for part in parts for namespace, _ in part.objects}
-        is_namespaced = any(namespaces) if namespaces else "namespace" in kind.fact.__struct_fields__
+        is_namespaced = any(namespaces) if namespaces else may_have_namespaces
         if not is_namespaced and not lost:
             return None
         named = {self._find_namespace(part) for part in parts} - {""}
         has_wider_file = any(part.objects and not self._find_namespace(part) for part in parts)
-        if named and not has_wider_file and not self._is_left_out_if_empty(kind):
+        if named and not has_wider_file and not is_left_out_if_empty:
             is_whole = self._has_all_namespaces and named >= self._known_namespaces
             return None if is_whole and not lost else named - lost
         return None if self._has_all_namespaces and not lost else self._saved_namespaces - lost
@@ -149,10 +176,13 @@ class _Dump:
         is_defined = any(f"{kind.resource}.{group}" in self._definitions for group in kind.groups)
         return is_defined and self._contents.has_custom_objects and kind not in self._contents.refused
 
-    def _lacks_definition(self, kind: Kind) -> bool:
+    def lacks_definition(self, name: str) -> bool:
+        """Return whether its CustomResourceDefinitions show that there's none with this name."""
+        return self._has_all_definitions and name not in self._definitions
+
+    def _is_absent(self, kind: Kind) -> bool:
         """Return whether its CustomResourceDefinitions show that a kind isn't installed."""
-        parts = self._contents.parts["custom_resource_definitions"]
-        if not parts or any(part.is_damaged for part in parts):
+        if not self._has_all_definitions:
             return False
         if all(group.endswith(".openshift.io") for group in kind.groups):  # OpenShift has an API server of its own
             return not any(name.endswith(".openshift.io") for name in self._definitions)

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import lru_cache
 from pathlib import PurePosixPath
-from typing import NamedTuple, TypedDict
+from typing import TYPE_CHECKING, NamedTuple, TypedDict
 
 import msgspec
 
@@ -22,6 +22,9 @@ from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeErro
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDLE_OBJECTS, KindIndex
 from kubefolio.sources.kubernetes.dump_text import MAX_OBJECT_BYTES, Batch, decode_item, list_batches, refuse
 from kubefolio.sources.kubernetes.objects import parse_objects
+
+if TYPE_CHECKING:
+    from kubefolio.sources.kubernetes.dump_named import NamedContents
 
 _WAITING_BYTES = 1_000_000
 """Objects are parsed in groups of this size, in which replicas share their work and their memory."""
@@ -116,6 +119,8 @@ class Contents:
     version: ServerVersion | None = None
     _waiting: defaultdict[Kind, list[_Unparsed]] = field(default_factory=lambda: defaultdict(list))
     _waiting_bytes: int = 0
+    named: "NamedContents | None" = None
+    """Collects the kinds that the owner names, if there are any."""
 
     def add_file(self, file: DumpFile) -> None:
         """Add the objects of a file; if it's damaged, note which kinds that costs."""
@@ -131,6 +136,8 @@ class Contents:
             self.errors[file.path] = SourceError(str(error), error.reason)  # without the frames, which hold the text
             for kind in (*parts, *self.index.of_damaged(file.path, text)):
                 parts[kind] = Part(file.path, is_list=True, is_damaged=True)
+            if self.named:
+                self.named.add_damaged(file.path, text)
         for kind, part in parts.items():
             self.parts[kind.field].append(part)
         self.has_custom_objects |= {BUNDLE_OBJECTS, BUNDLE_CUSTOM_OBJECTS} <= set(file.path.parts) and bool(parts)
@@ -149,11 +156,15 @@ class Contents:
     def _add_batch(self, path: PurePosixPath, batch: Batch, parts: defaultdict[Kind, Part]) -> None:
         listed = self.index.of_type(batch.api_version, batch.kind) if batch.kind else self.index.of_path(path)
         self.list_kinds.append(batch.kind)
+        if self.named:
+            self.named.add_batch(path, batch)
         for item in batch.items:
             if path.name == f"{BUNDLE_CUSTOM_OBJECTS}-errors.json":
                 self.refused.update(self.index.of_word(name.partition("/")[0]) for name in decode_item(str(path), item))
             outline = _decode_outline(str(path), item)
             self._note_surroundings(path, outline)
+            if self.named:
+                self.named.add_item(path, batch, item, outline)
             kind = listed
             if outline.get("kind"):
                 api_version = string(outline.get("apiVersion")) or batch.api_version

@@ -64,11 +64,18 @@ class KindIndex:
         """Return the kinds that a file which can't be parsed may have."""
         if named := self.of_path(path):
             return [named]
-        if len(text) > _SEARCHED_BYTES:
+        names = list_kinds_in(text)
+        if names is None:
             return list(self.kinds)
-        names = {match[1].decode().removesuffix("List") for match in _OWN_KIND.finditer(text)}
         of_folder = self.of_word(path.parent.name)
         return [kind for kind in self.kinds if kind.name in names or kind is of_folder]
+
+
+def list_kinds_in(text: bytearray) -> set[str] | None:
+    """Return the Kinds in a text that can't be parsed; None if it's too long to search."""
+    if len(text) > _SEARCHED_BYTES:
+        return None
+    return {match[1].decode().removesuffix("List") for match in _OWN_KIND.finditer(text)}
 
 
 def is_of_one_namespace(path: PurePosixPath) -> bool:

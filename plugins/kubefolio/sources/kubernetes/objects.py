@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, Generic, NamedTuple, Self, TypeVar
 
 import msgspec
 
@@ -113,6 +113,12 @@ class Listing:
             for item in page.items or ():
                 self.add_object(item)
         return page.metadata.continue_
+
+    def add_listing(self, other: Self) -> None:
+        """Add the objects of another namespace."""
+        self.facts += other.facts
+        self.skipped += other.skipped
+        self.ignored_fields |= other.ignored_fields
 
     def add_object(self, item: bytes | msgspec.Raw) -> None:
         """Add one object that has a name."""

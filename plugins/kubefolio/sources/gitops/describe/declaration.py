@@ -36,7 +36,7 @@ from kubefolio.sources.gitops.describe.mentions import (
     list_settings_uses,
 )
 from kubefolio.sources.gitops.describe.offers import list_offers
-from kubefolio.sources.gitops.describe.rendered import read_rendered
+from kubefolio.sources.gitops.describe.rendered import list_custom, read_rendered
 from kubefolio.sources.gitops.describe.start_secrets import (
     list_chart_secrets,
     list_flux_secrets,
@@ -100,9 +100,12 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         *list_chart_secrets(node.build, home),
         *list_repository_secrets(node.build, home),
     )
+    groups = delivery.repo.named_groups
+    place = network.Place(obj.name, application.namespace)
+    custom = tuple(list_custom(obj, node.build, place, groups)) if groups else ()
     return msgspec.structs.replace(
         application,
-        details=tuple(msgspec.structs.replace(each, start_secrets=start_secrets) for each in application.details),
+        details=(msgspec.structs.replace(application.details[0], start_secrets=start_secrets, custom=custom),),
         mentions=(*application.mentions, *referenced, *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
         runs_nothing=application.runs_nothing and _was_read_whole(node, delivery),

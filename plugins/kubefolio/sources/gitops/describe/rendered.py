@@ -1,7 +1,7 @@
 """Parse an application's rendered manifests as a cluster's objects are parsed, for the reference lists."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.quantity import parse_quantity
-from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, Rendered
+from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, CustomManifest, Rendered
 from kubefolio.facts.security import SecretStore
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.values import mapping, mappings, text
@@ -54,6 +54,15 @@ def read_rendered(build: Build, place: Place) -> Rendered:
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})
+
+
+def list_custom(unit: Obj, build: Build, place: Place, groups: Container[str]) -> Iterator[CustomManifest]:
+    """Yield an application's objects in some API groups. An Argo CD or Flux object belongs to what it deploys."""
+    for obj in (unit, *(obj for obj in build.objects if not obj.is_delivery)):
+        if obj.group in groups and obj.name and not obj.is_partial:
+            names = (obj.group, obj.kind, place.of(obj).namespace, obj.name, obj.file)
+            group, kind, namespace, name, file = map(text, names)
+            yield CustomManifest(group, kind, namespace, name, file, has_own_namespace=bool(obj.namespace))
 
 
 def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:

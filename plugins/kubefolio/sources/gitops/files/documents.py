@@ -14,6 +14,7 @@ from kubefolio.core.go_yaml import Plain as Plain  # noqa: PLC0414
 from kubefolio.core.go_yaml import YamlError as YamlError  # noqa: PLC0414
 from kubefolio.core.go_yaml import decode as decode  # noqa: PLC0414
 from kubefolio.facts.repository import ProblemKind
+from kubefolio.facts.values import dotted, string
 from kubefolio.sources.gitops.files.budget import (
     spend,
     spend_on_text,
@@ -126,6 +127,8 @@ def _without_contents(body: dict[str, Plain]) -> dict[str, Plain]:
         sections = (body.get("data"), body.get("stringData"))
         kept["keys"] = {key: "" for section in sections if isinstance(section, dict) for key in section}
     spec = body.get("spec")
+    if body["kind"] == "CustomResourceDefinition":  # for the option `kinds`
+        kept["defines"] = {"kind": string(dotted(spec, "names.kind")), "scope": string(dotted(spec, "scope"))}
     if body["kind"] == "SealedSecret" and isinstance(spec, dict) and isinstance(spec.get("template"), dict):
         # The template has the metadata of the unsealed Secret, but may also have data that isn't encrypted.
         metadata = mask(spec["template"].get("metadata", {}), {})

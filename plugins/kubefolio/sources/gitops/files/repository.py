@@ -221,6 +221,10 @@ class BlobCache:
         if self.path is not None:
             self.used[blob_id] = msgspec.Raw(msgspec.msgpack.encode(parsed))
 
+    def drop(self, blob_id: str) -> None:
+        """Keep a file out of the cache, also if an earlier run has put it there."""
+        self.used.pop(blob_id, None)
+
     def forget_unused(self) -> None:
         """Keep only the files that were used since the last call, before another commit is read."""
         self.kept = self.used or self.kept
@@ -265,6 +269,8 @@ class Repo:
         self.helm_requests: set[str] = set()
         """The `helm_requests` of the builds that are deployed. Many others are only made to find the roots."""
         self.splits: tuple[Split, ...] = ()
+        self.named_groups: frozenset[str] = frozenset()
+        """The API groups of the kinds that the owner names. A file with such an object isn't cached."""
         self._revisions = revisions
         self._by_tree = {tree: self}
         self.parsed: dict[str, ParsedFile] = {}
@@ -284,6 +290,7 @@ class Repo:
             self._by_tree[tree] = Repo(tree, self.cache, self.settings, remote_charts=self.remote_charts)
             self._by_tree[tree].work = self.work
             self._by_tree[tree].progress = self.progress
+            self._by_tree[tree].named_groups = self.named_groups
             self._by_tree[tree].problems = self.problems
         return self._by_tree[tree]
 
@@ -342,9 +349,14 @@ class Repo:
         if self._growth + parsed.growth > MAX_GROWTH:
             return refuse_file(f"aliases add more than {MAX_GROWTH} characters to the repository")
         self._growth += parsed.growth
-        if known is None:
+        if self.named_groups and any(map(self._is_of_named_group, parsed.documents)):
+            self.cache.drop(blob_id)
+        elif known is None:
             self.cache.put(blob_id, parsed)
         return parsed
+
+    def _is_of_named_group(self, document: Document) -> bool:
+        return string(mapping(document.body).get("apiVersion")).rpartition("/")[0] in self.named_groups
 
     def _parse(self, path: str) -> ParsedFile:
         data = self.tree.read(path)
