@@ -24,6 +24,7 @@ from benchmarks.dependencies import measure_dependencies
 from benchmarks.earlier import find_last_release, measure_against, resolve_commit
 from benchmarks.first_minutes import measure_first_minutes
 from benchmarks.history import measure_history
+from benchmarks.named_kinds import OBJECTS, measure_named_kind
 from benchmarks.namespaces import measure_namespaces
 from benchmarks.publishing import measure_publishing
 from benchmarks.second_build import measure_second_build
@@ -75,6 +76,10 @@ def _measure_reading(report: Report, folder: Path, plan: Plan) -> None:
     measure_repository(report, _new(folder, "repository"), files, plan.rounds.short)
 
 
+def _measure_named_kind(report: Report, folder: Path, plan: Plan) -> None:
+    measure_named_kind(report, folder, OBJECTS // 10 if plan.is_quick else OBJECTS, plan.rounds.short)
+
+
 def _measure_usage(report: Report, folder: Path, plan: Plan) -> None:
     later_rounds = 2 if plan.is_quick else ROUNDS_IN_A_DAY
     measure_usage(report, plan.against, min(plan.sizes), folder, plan.rounds.long, later_rounds)
@@ -98,6 +103,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "private": partial(_measure_earlier, "private"),
     "namespaces": _measure_namespaces,
     "reading": _measure_reading,
+    "kinds": _measure_named_kind,
     "usage": _measure_usage,
     "first-minutes": lambda report, folder, plan: measure_first_minutes(report, plan.against, min(plan.sizes), folder),
     "timeout": lambda report, folder, plan: measure_timeout(report, plan.against, 10 if plan.is_quick else 300, folder),

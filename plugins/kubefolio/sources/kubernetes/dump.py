@@ -157,7 +157,8 @@ class Dump:
         if named and not has_wider_file and not is_left_out_if_empty:
             is_whole = self._has_all_namespaces and named >= self._known_namespaces
             return None if is_whole and not lost else named - lost
-        return None if self._has_all_namespaces and not lost else self._saved_namespaces - lost
+        saved = self._saved_namespaces | (namespaces - {""})  # a named kind may be alone in its namespace
+        return None if self._has_all_namespaces and not lost else saved - lost
 
     def _find_namespace(self, part: Part) -> str:
         """Return the one namespace that a list is of, as in `shop/pods.json` or `pods/shop.json`; else nothing."""

@@ -160,8 +160,8 @@ class _Reader:
             applications = [self._declare(group, build) for group in groups if group.release is None]
         if self._is_stated:  # a release is followed like any other, but doesn't bring the routes beside it
             rest += (obj for group in groups if group.release for obj in group.objects)
-        elif not applications:
-            rest = [obj for obj in rest if obj.kind in get_args(ClassKind)]  # other folders use these
+        elif not applications:  # other folders use classes, and a named kind lists objects without an application too
+            rest = [obj for obj in rest if obj.kind in get_args(ClassKind) or obj.group in self._repo.named_groups]
         if rest:
             shared = Obj({"metadata": {"name": "shared"}}, *rest[0].place)
             leftovers = Build(rest, paths={obj.file for obj in rest})
