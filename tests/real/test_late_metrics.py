@@ -127,6 +127,10 @@ def read_last_data():
     return read_snapshot(file)
 
 
+def has_metrics(html):
+    return "</html>" in html and not re.search("still being read|está leyendo", html)
+
+
 def without_times(text):
     return re.sub(r"\d+:\d\d|\d[\d.,]* ?(min|days?|h)\b", "TIME", text)
 
@@ -177,6 +181,22 @@ def test_an_open_page_gains_its_metrics_and_equals_one_that_waited(site, cluster
         for path in paths[:2]:  # a private preview's home page has prompts
             page.goto((site / "site" / path / "index.html").as_uri())
             assert without_times(page.inner_text("main")) in shown[path]
+
+
+@pytest.mark.parametrize("engine", [pytest.param("mkdocs", marks=pytest.mark.nightly), "zensical"])
+def test_each_language_says_it_and_gains_the_metrics(site, gated, engine):
+    edit(site, "  # Always last", "  - kubefolio/languages: {also: [es]}\n  # Always last")
+    (site / "mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
+    with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
+        preview.wait_for("Todavía se está leyendo Prometheus", "es/reliability/")
+        gated.gate.set()
+        for path in ("reliability/", "up/", "es/reliability/", "es/up/"):
+            preview.wait_until(lambda path=path: has_metrics(preview.read(path)))
+        assert re.search(r"100\D{0,6}%", preview.read("es/reliability/"))
+        assert '<html lang="en"' in preview.read("up/")
+        assert 'href="../es/' not in preview.read("up/").partition("<main")[2].partition("</main>")[0]
+        warnings = re.findall(r"^  ! .*", preview.log.read_text(), re.MULTILINE)
+        assert len(warnings) == len(set(warnings))
 
 
 def test_saving_starts_no_second_reading_and_new_metrics_replace_no_earlier_ones(site, cluster, gated):
@@ -282,9 +302,8 @@ def test_try_reads_a_named_prometheus_once(tmp_path, cluster, gated):
         assert "pantry" in preview.read("applications/")
         (config,) = Path(tmp_path).glob("tmp/*/mkdocs.yml")
         edit(config.parent, "Your cluster", "Renamed")
-        add_option(
-            config.parent, "private_values: [quillon]"
-        )  # the snapshot is read again, as after the question about exposure
+        # The snapshot is read again, as after the question about exposure.
+        add_option(config.parent, "private_values: [quillon]")
         preview.wait_for("Renamed", "reliability/")
         assert "100%" in preview.read("reliability/")
         assert preview.log.read_text().count(WAS_READ) == 1

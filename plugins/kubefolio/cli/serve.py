@@ -67,7 +67,11 @@ def show_address(url: str) -> None:
     click.echo(f"\n  Open {click.style(url, bold=True)} (only this computer can)")
 
 
-def serve(when_built: Callable[[str], None] = show_address, listener: socket.socket | None = None) -> None:
+def serve(
+    when_built: Callable[[str], None] = show_address,
+    listener: socket.socket | None = None,
+    when_updated: Callable[[], None] = lambda: None,
+) -> None:
     """Serve the site in the current folder until Ctrl-C; `when_built` is called once, with its URL.
 
     `listener` holds the port; without it, the first free one is taken.
@@ -92,6 +96,7 @@ def serve(when_built: Callable[[str], None] = show_address, listener: socket.soc
             show([Finding("ok" if text.endswith(WAS_READ) else "skipped", text)], err=True)
         elif text == "Reloading browsers" and not has_stopped:
             show([Finding("ok", "Updated")])
+            when_updated()
         elif level >= logging.WARNING:
             with context.scope(cleanup=False):  # a request for a missing page is logged in its own thread
                 show([Finding("error" if level > logging.WARNING else "warning", text)], err=True)

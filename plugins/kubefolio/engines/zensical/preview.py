@@ -106,17 +106,17 @@ def remove_gone(project: Path, before: Language, now: Language) -> None:
     private = now.content.left_out.unpublished & now.content.left_out.withheld  # pages, with their attachments
     gone |= private - before.content.left_out.withheld
     if gone:
-        _wait_until_idle()
+        wait_until_idle()
     for path in gone:
         (project / name_docs(now.config) / path).unlink(missing_ok=True)
 
 
 def wait_for_home_page(project: Path) -> None:
     """Wait until Zensical serves the home page, or has finished a site that has none."""
-    _wait_until_idle((project / "site/index.html").exists)
+    wait_until_idle((project / "site/index.html").exists)
 
 
-def _wait_until_idle(is_enough: Callable[[], bool] = bool) -> None:
+def wait_until_idle(is_enough: Callable[[], bool] = bool) -> None:
     """Wait until Zensical's threads, which don't say when they're done, leave this process without work."""
     for _ in range(_MAX_PAUSES):
         report_progress(Wait("rendering pages with Zensical"))

@@ -14,7 +14,7 @@ from pathlib import Path
 from threading import Thread
 from urllib.parse import quote
 
-from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, list_plugins, read_options
+from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.core.errors import KubefolioError, PublishError
 from kubefolio.engines.copies import BuiltPage, name_encrypting, wants_copies, write_copies
 from kubefolio.engines.enter_key import EnterKey
@@ -29,6 +29,7 @@ from kubefolio.engines.zensical.preview import (
     log_mistakes,
     remove_gone,
     wait_for_home_page,
+    wait_until_idle,
 )
 from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
@@ -67,12 +68,13 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
 
 def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:
     """Serve a site until Ctrl-C, and write pages again when the owner's files change."""
+    known: tuple[Problem, ...] = ()
 
     def log_problem(problem: Problem) -> None:
-        on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
+        if problem not in known:
+            on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
 
-    has_translations = bool(read_options(file, LANGUAGES_PLUGIN).get("also"))  # only the start builds them
-    content = Content(Policy(is_serving=True, polls_metrics=not has_translations))
+    content = Content(Policy(is_serving=True, polls_metrics=True))
     content.log.on_problem = log_problem
     key = EnterKey()
     key.read(content.watched)
@@ -97,21 +99,29 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                 before = times
                 times = _read_times(file.parent, shown.docs)
                 has_metrics = content.kept.poll_metrics()
-                if content.watched.have_changed() or times != before or has_metrics:
+                was_saved = content.watched.have_changed() or times != before
+                if was_saved or has_metrics:
+                    known = () if was_saved else shown.content.log.reported  # metrics repeat no warning
                     if key.was_pressed():
                         shown.content.kept.expire()
-                    shown = _write_again(file, project, shown, on_log)
+                    shown = _write_again(file, project, shown, on_log, with_translations=has_metrics)
             raise PublishError("Zensical has stopped")
         key.close()
         command.silence()
         command.end_threads_at_exit(project, 0)
 
 
-def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog) -> Language:
+def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog, *, with_translations: bool) -> Language:
     """Write the pages again, and return their site; after a mistake, the one that's still shown."""
     content = copy.copy(shown.content)  # Zensical may be rendering from it
     try:
         language = Language(file, content=content)
+        if with_translations and language.codes[1:]:
+            wait_until_idle()  # it can't render two projects at once
+            try:
+                _build_translations(file, project, language)
+            finally:
+                command.return_to(shown.content, project)
         answer_from(content)
         remove_gone(project, shown, language)  # first: it also stops if two pages have one address
         language.write(project)
@@ -138,14 +148,19 @@ def _read_times(folder: Path, docs: Path) -> dict[Path, float]:
 def _write_all(file: Path, project: Path, content: Content) -> tuple[Language, ...]:
     """Write the project, and build the site in each other language as a folder of it."""
     main = Language(file, content=content)
+    translations = _build_translations(file, project, main)
+    main.write(project, is_new=True)
+    return (main, *translations)
+
+
+def _build_translations(file: Path, project: Path, main: Language) -> list[Language]:
     translations = [Language(file.with_name(f"mkdocs.{code}.yml"), main, main) for code in main.codes[1:]]
     for translation in translations:
         with new_project(file) as folder:
             translation.write(folder, is_new=True)
             command.build(translation.content, folder)
-            shutil.copytree(folder / "site", project / name_docs(main.config) / translation.code)
-    main.write(project, is_new=True)
-    return (main, *translations)
+            shutil.copytree(folder / "site", project / name_docs(main.config) / translation.code, dirs_exist_ok=True)
+    return translations
 
 
 def _choose_copied(language: Language, site: Path) -> list[BuiltPage]:
