@@ -239,6 +239,7 @@ def test_a_page_that_fails_once_counts_nothing_twice(front: FaultyProxy, fault: 
         "topics.queue.alder.example",
         f"{GROUP}/v1/Topic",
         f"{GROUP}/v1",
+        f"customresourcedefinition.apiextensions.k8s.io/{TOPICS}",
         "Topic",
         "topics",
         "tp",

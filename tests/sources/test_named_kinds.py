@@ -15,6 +15,7 @@ from kubefolio.facts.named_kinds import Counts
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, write_snapshot
 from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.callbacks import ignore
+from kubefolio.pipeline.read import read_site
 from kubefolio.pipeline.reading.fallback import fall_back
 from kubefolio.pipeline.reading.last_data import complete_from
 from kubefolio.pipeline.reading.live import read_sources
@@ -255,3 +256,17 @@ def test_saved_rows_stand_in_during_an_outage_with_their_own_date(tmp_path):
         assert topics.rows == saved.named_kinds[0].rows
         assert topics.counts.origin.from_snapshot
         assert topics.counts.origin.observed_at == saved.observed_at
+
+
+def test_each_of_several_clusters_has_its_own_answer(tmp_path):
+    write(tmp_path, {"home/all.json": CLUSTER, "home/more.json": as_list(*BOTH), "edge/all.json": CLUSTER})
+    write_snapshot(read_dump(tmp_path / "old", {})[0], tmp_path / "old.json")
+    clusters = {name: {"sources": {"kubernetes": {"dump": str(tmp_path / name)}}} for name in ("home", "edge")}
+    clusters |= {name: {"snapshot": str(tmp_path / f"{name}.json")} for name in ("old", "lost")}
+    settings = convert({"edition": "private", "kinds": [TOPICS], "clusters": clusters}, Settings)
+    told = []
+    edition = read_site(settings, NOW, warn=told.append, config_file=tmp_path / "mkdocs.yml")
+    home, *others = (cluster.facts.named_kinds[0].counts.value for cluster in edition.clusters)
+    assert home == (Counts(2, with_condition=1),)
+    assert [missing.cause for missing in others] == ["not-dumped", "not-recorded", "failed"]
+    assert [line.partition(":")[0] for line in told if ": kinds: " in line] == ["edge", "old"]

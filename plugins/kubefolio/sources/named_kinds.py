@@ -126,7 +126,7 @@ def _suggest(entry: str, spellings: Spellings) -> str:
     word, group = split_entry(entry)
     names = sorted(filter(is_full_name, spellings))
     in_group = [name for name in names if split_entry(name)[1] in (group, drop_version(group))]
-    called_so = [name for name in names if word in (split_entry(name)[0], *map(str.lower, spellings[name]))]
+    called_so = [name for name in names if word in (name, split_entry(name)[0], *map(str.lower, spellings[name]))]
     near = [name for name in called_so if name in in_group] or called_so
     if not word:
         near = in_group

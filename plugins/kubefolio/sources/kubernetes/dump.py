@@ -53,11 +53,12 @@ def read_dump(
     Raises:
         SourceError: nothing can be read, or the dump exceeds a limit.
     """
-    contents = Contents(KindIndex(kinds), Allowance(max_work), now)
+    of_named = None
     if named:
         from kubefolio.sources.kubernetes.dump_named import NamedContents  # noqa: PLC0415  # few sites need it
 
-        contents.named = NamedContents(named)
+        of_named = NamedContents(named)
+    contents = Contents(KindIndex(kinds), Allowance(max_work), now, named=of_named)
     with open_dump(path, contents.allowance) as files:
         for file in files:
             contents.add_file(file)
@@ -68,7 +69,7 @@ def read_dump(
         step = f"Save some: kubectl get {wanted} -A -o yaml"
         empty = SourceError(f"kubernetes: {path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
         raise next(iter(contents.errors.values()), empty)
-    dump = Dump(contents, parts)
+    dump = _Dump(contents, parts)
     costly = {part.path for part in parts if part.is_damaged}
     for name, error in contents.errors.items():
         if name in costly or not dump.is_bundle:  # a bundle has files of all sorts
@@ -79,16 +80,15 @@ def read_dump(
     contents.allowance.spend_on_selectors(msgspec.structs.replace(FactSet(), **readings))
     version = (contents.version,) if contents.version else NO_VERSION
     fields: dict[str, Any] = {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True))}
-    if contents.named:
-        fields["named_kinds"] = contents.named.read(dump, Origin("kubernetes", "", saved), warn)
+    if of_named:
+        fields["named_kinds"] = of_named.read(dump, Origin("kubernetes", "", saved), warn)
     return fields | readings
 
 
-class Dump:
+class _Dump:
     """Says how much of each kind the files have: tools don't record what they were asked for."""
 
     def __init__(self, contents: Contents, parts: Sequence[Part]) -> None:
-        """Take what the files hold, and the parts of all kinds in it."""
         self._contents = contents
         self.is_bundle = any(BUNDLE_OBJECTS in part.path.parts for part in parts)
         self._saved_namespaces = {namespace for part in parts for namespace, _ in part.objects if namespace}

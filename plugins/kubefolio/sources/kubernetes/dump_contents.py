@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from functools import lru_cache
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING, NamedTuple, TypedDict
+from typing import NamedTuple, Protocol, TypedDict
 
 import msgspec
 
@@ -22,9 +22,6 @@ from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeErro
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDLE_OBJECTS, KindIndex
 from kubefolio.sources.kubernetes.dump_text import MAX_OBJECT_BYTES, Batch, decode_item, list_batches, refuse
 from kubefolio.sources.kubernetes.objects import parse_objects
-
-if TYPE_CHECKING:
-    from kubefolio.sources.kubernetes.dump_named import NamedContents
 
 _WAITING_BYTES = 1_000_000
 """Objects are parsed in groups of this size, in which replicas share their work and their memory."""
@@ -94,6 +91,14 @@ class Part:
     is_damaged: bool = False
 
 
+class _Follower(Protocol):
+    """Sees each list, object and damaged file, also of kinds that we don't read."""
+
+    def add_batch(self, path: PurePosixPath, batch: Batch) -> None: ...
+    def add_item(self, path: PurePosixPath, batch: Batch, item: msgspec.Raw, outline: Body) -> None: ...
+    def add_damaged(self, path: PurePosixPath, content: bytearray) -> None: ...
+
+
 class _Unparsed(NamedTuple):
     part: Part
     key: tuple[str, str]
@@ -119,7 +124,7 @@ class Contents:
     version: ServerVersion | None = None
     _waiting: defaultdict[Kind, list[_Unparsed]] = field(default_factory=lambda: defaultdict(list))
     _waiting_bytes: int = 0
-    named: "NamedContents | None" = None
+    named: _Follower | None = None
     """Collects the kinds that the owner names, if there are any."""
 
     def add_file(self, file: DumpFile) -> None:

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
+from typing import Protocol
 
 import msgspec
 
@@ -20,7 +21,6 @@ from kubefolio.facts.named_kinds import NamedKind, NamedObject
 from kubefolio.facts.values import Body, dotted, mapping, string, text
 from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.http import UNREADABLE
-from kubefolio.sources.kubernetes.dump import Dump
 from kubefolio.sources.kubernetes.dump_contents import Part
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, list_kinds_in
 from kubefolio.sources.kubernetes.dump_text import Batch, decode_item
@@ -30,6 +30,18 @@ from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kin
 _Type = tuple[str, str]
 """An API group and a Kind."""
 _DEFINITION = ("apiextensions.k8s.io", "CustomResourceDefinition")
+
+
+class _Dump(Protocol):
+    """Says how much of a kind the files have, by the rules for all other kinds."""
+
+    has_custom_objects: bool
+
+    def lacks_definition(self, name: str) -> bool: ...
+    def explain_gap(self, kind: str, parts: Sequence[Part]) -> Missing: ...
+    def find_covered(
+        self, parts: Sequence[Part], *, may_have_namespaces: bool, is_left_out_if_empty: bool
+    ) -> set[str] | None: ...
 
 
 @dataclass
@@ -97,7 +109,7 @@ class NamedContents:
         file.is_damaged = True
         file.lost_kinds = list_kinds_in(content)
 
-    def read(self, dump: Dump, origin: Origin, warn: Callable[[str], None]) -> tuple[NamedKind, ...]:
+    def read(self, dump: _Dump, origin: Origin, warn: Callable[[str], None]) -> tuple[NamedKind, ...]:
         """Return the named kinds after the last file, and warn of each that the dump lacks."""
         named = tuple(self._read_kind(name, dump, origin) for name in list_full_names(self._entries))
         custom_types = [(group, kind) for group, kind in self._types if is_custom_group(group)]
@@ -105,7 +117,7 @@ class NamedContents:
             warn(line)
         return named
 
-    def _read_kind(self, name: str, dump: Dump, origin: Origin) -> NamedKind:
+    def _read_kind(self, name: str, dump: _Dump, origin: Origin) -> NamedKind:
         origin = msgspec.structs.replace(origin, locator=f"/apis/{split_entry(name)[1]}")
         kind = self._kinds.get(name) or self._match_undefined(name)
         parts = list(self._list_parts(name, kind))
