@@ -31,7 +31,7 @@ from tests.real.servers.ports import free_port
 from tests.real.servers.programs import find_program
 from tests.real.servers.registry import running_registry
 from tests.sources.gitops.conftest import write
-from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder
+from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, release
 
 CHART = {
     "Chart.yaml": "apiVersion: v2\nname: web\nversion: 7.1.0\nappVersion: 2.0.0",
@@ -379,3 +379,20 @@ def test_helm_has_neither_the_users_cluster_nor_their_plugins(tmp_path, monkeypa
     monkeypatch.setenv("HELM_KUBETOKEN", "mine")
     assert "mine" not in run_helm(["plugin", "list"], tmp_path, 60)
     assert "mine" not in run_helm(["env"], tmp_path, 60)
+
+
+def test_a_pulled_chart_gives_the_rows_of_a_named_kind(tmp_path):
+    topic = "apiVersion: queues.alder.example/v1\nkind: Topic\n"
+    topic += "metadata: {name: '{{ .Release.Name }}', namespace: '{{ .Release.Namespace }}'}\n"
+    chart = write(tmp_path / "web", CHART | {"templates/topic.yaml": topic})
+    helm.run("package", chart, "--destination", tmp_path / "site")
+    helm.run("repo", "index", tmp_path / "site")
+    with running_nginx(tmp_path / "nginx", tmp_path / "site") as nginx:
+        by_argo_cd = application("argo", f'repoURL: "{nginx.url}", chart: web, targetRevision: 7.1.0')
+        source = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\n"
+        source += f"metadata: {{name: charts, namespace: flux-system}}\nspec: {{url: '{nginx.url}'}}\n"
+        files = {"argo.yaml": by_argo_cd, "source.yaml": source, "flux.yaml": release("flux", version="7.1.0")}
+        settings = GitopsSettings(url=str(write(tmp_path / "infra", files)), pull_charts=True)
+        (topics,) = read(settings, tmp_path / "cache", pytest.fail, named=["topics.queues.alder.example"]).named_kinds
+    assert [(row.namespace, row.name) for row in topics.rows] == [("web", "argo"), ("web", "flux")]
+    assert not topics.counts.gap()
