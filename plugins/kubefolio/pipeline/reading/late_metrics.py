@@ -7,6 +7,7 @@ the first build keeps the processor to itself, and may still fork.
 
 from __future__ import annotations
 
+import gc
 import time
 from collections.abc import Callable, Collection, Iterator
 from concurrent.futures import CancelledError, Future
@@ -106,6 +107,7 @@ class Request:
         self.thread = Thread(target=copy_context().run, args=(self._run, read), daemon=True)
 
     def _run(self, read: _Read) -> None:
+        gc.collect()  # the answers can use the memory that the first build has left behind
         try:
             with listen(self._end_if_stopped):
                 self.answer.set_result(read().queries)
