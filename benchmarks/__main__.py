@@ -85,6 +85,11 @@ def _measure_usage(report: Report, folder: Path, plan: Plan) -> None:
     measure_usage(report, plan.against, min(plan.sizes), folder, plan.rounds.long, later_rounds)
 
 
+def _measure_first_minutes(report: Report, folder: Path, plan: Plan) -> None:
+    sizes = plan.sizes[:1] if plan.is_quick else plan.sizes[:2]
+    measure_first_minutes(report, plan.against, sizes, folder, plan.rounds)
+
+
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
     built = {}
     for size in plan.sizes:
@@ -105,7 +110,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "reading": _measure_reading,
     "kinds": _measure_named_kind,
     "usage": _measure_usage,
-    "first-minutes": lambda report, folder, plan: measure_first_minutes(report, plan.against, min(plan.sizes), folder),
+    "first-minutes": _measure_first_minutes,
     "timeout": lambda report, folder, plan: measure_timeout(report, plan.against, 10 if plan.is_quick else 300, folder),
     "trying": lambda report, folder, plan: measure_trying(report, folder, plan.rounds.short),
     "charts": lambda report, folder, plan: measure_charts(report, folder, plan.rounds.long),

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -72,6 +74,19 @@ def measure(command: Sequence[str | Path], folder: Path | None = None, env: Mapp
     if code:
         raise SystemExit(f"{done.stderr.decode(errors='replace')}{' '.join(words)[:200]} ended with {code}")
     return Cost(*figures)
+
+
+def read_session_cost(session: int, wall_s: float) -> Cost:
+    """Return what the processes of a session have used so far; their peaks of memory are added up."""
+    ticks = 0
+    memory_kb = 0
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):  # it has ended
+            if os.getsid(int(process.name)) == session:
+                fields = (process / "stat").read_text().rpartition(")")[2].split()
+                ticks += sum(map(int, fields[11:15]))  # user and system time, also of children that have ended
+                memory_kb += sum(map(int, re.findall(r"VmHWM:\s*(\d+)", (process / "status").read_text())))
+    return Cost(ticks / os.sysconf("SC_CLK_TCK"), wall_s, memory_kb * 1024 / 1e6)
 
 
 def measure_together(command: Sequence[str | Path], folders: Sequence[Path], env: Mapping[str, str]) -> list[Cost]:

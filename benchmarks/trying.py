@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 import sys
 import tempfile
 import time
@@ -12,7 +11,7 @@ from functools import partial
 from pathlib import Path
 from urllib.request import urlopen
 
-from benchmarks.costs import Cost, alternate, gather
+from benchmarks.costs import Cost, alternate, gather, read_session_cost
 from benchmarks.read_gitops import DEPLOYMENT, SET, git
 from benchmarks.table import Line, Report
 from tests.real.servers import helm
@@ -117,26 +116,13 @@ def _try(folder: Path, cache: str, *options: str) -> Cost:
     is_shown = partial(_shows_applications, f"http://{LOOPBACK}:{port}/")
     began = time.monotonic()
     with running(command, name="kubefolio try", log=folder / "try.log", ready=is_shown, env=environment) as child:
-        return _read_cost(child.pid, time.monotonic() - began)
+        return read_session_cost(child.pid, time.monotonic() - began)
 
 
 def _shows_applications(url: str) -> bool:
     with suppress(OSError), urlopen(url, timeout=60) as response:
         return f"app-{APPLICATIONS - 1}".encode() in response.read()
     return False
-
-
-def _read_cost(session: int, wall_s: float) -> Cost:
-    """Return what the processes of a session have used so far; their peaks of memory are added up."""
-    ticks = 0
-    memory_kb = 0
-    for process in Path("/proc").glob("[0-9]*"):
-        with suppress(OSError):  # it has ended
-            if os.getsid(int(process.name)) == session:
-                fields = (process / "stat").read_text().rpartition(")")[2].split()
-                ticks += sum(map(int, fields[11:15]))  # user and system time, also of children that have ended
-                memory_kb += sum(map(int, re.findall(r"VmHWM:\s*(\d+)", (process / "status").read_text())))
-    return Cost(ticks / os.sysconf("SC_CLK_TCK"), wall_s, memory_kb * 1024 / 1e6)
 
 
 if __name__ == "__main__":

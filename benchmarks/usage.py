@@ -29,9 +29,9 @@ _BASELINE = "38d7fde8"
 _MEMORY_AIM = 115
 
 
-def choose_aim(commit: str, against_baseline: int) -> int:
+def choose_aim(commit: str, against_baseline: int, otherwise: int = 100) -> int:
     """Return a target in percent. Against any commit but the baseline, a reading only mustn't cost more."""
-    return against_baseline if commit == _BASELINE else 100
+    return against_baseline if commit == _BASELINE else otherwise
 
 
 def measure_usage(report: Report, commit: str, applications: int, folder: Path, rounds: int, later_rounds: int) -> None:
