@@ -77,7 +77,7 @@ def measure_first_minutes(report: Report, commit: str, sizes: Sequence[int], fol
     for size in sizes:
         own = _make_folder(folder)
         with running_cluster(size, own) as cluster:
-            measure([*_PROGRAM, *_INIT], own, _prepare_environment(cluster, own))
+            measure([*_PROGRAM, *_INIT, "--from", "-"], own, _prepare_environment(cluster, own))
             site = own / "portfolio"
             if size == min(sizes):
                 _compare_starts(report, commit, cluster, own, rounds.long)
@@ -167,7 +167,7 @@ def _compare_first_pages(report: Report, cluster: LiveCluster, site: Path, round
 
 def _copy_without_prometheus(site: Path) -> Path:
     copy = shutil.copytree(site, site.with_name("unconnected"))
-    text, removed = re.subn(r"(?m)^ +prometheus: .*\n", "", (site / "mkdocs.yml").read_text("utf-8"))
+    text, removed = re.subn(r"(?m)^ +prometheus: .*http.*\n", "", (site / "mkdocs.yml").read_text("utf-8"))
     if not removed:
         raise SystemExit("`kubefolio init` didn't find Prometheus")
     (copy / "mkdocs.yml").write_text(text, "utf-8")
