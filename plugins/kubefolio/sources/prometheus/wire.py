@@ -1,6 +1,7 @@
 """The answers of Prometheus's HTTP API."""
 
 import math
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from functools import lru_cache
 from itertools import groupby
@@ -61,6 +62,21 @@ class AnswerWire(msgspec.Struct, rename="camel"):
         if self.is_partial:
             doubts.append("a storage node didn't answer")
         return tuple(map(strip_credentials_in, doubts))
+
+
+class _RawDataWire(msgspec.Struct):
+    result: list[msgspec.Raw]
+
+
+class _RawAnswerWire(AnswerWire):
+    data: _RawDataWire  # type: ignore[assignment]
+
+
+def split_answer(body: bytes) -> tuple[Iterator[SeriesWire], tuple[Untrusted, ...]]:
+    """Return the series and doubts of an answer. Each series is decoded in its turn, since samples take much memory."""
+    answer = msgspec.json.decode(body, type=_RawAnswerWire)
+    series = (msgspec.json.decode(raw, type=SeriesWire) for raw in answer.data.result)
+    return series, answer.list_doubts()
 
 
 class _ErrorWire(msgspec.Struct, rename="camel"):
