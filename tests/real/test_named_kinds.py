@@ -256,7 +256,8 @@ def test_a_forbidden_kind_gets_one_line_and_takes_nothing_away(server: ApiServer
     facts, told = read(grant(server, "few", f"namespaces,pods,{TOPICS}"), TOPICS, MESHES, "a.b.example")
     absent, meshes, topics = facts.named_kinds
     assert told == [
-        f"kinds: the service account may not list meshes ({GROUP}). For a role that may: kubefolio doctor --rbac",
+        f"kinds: the service account may not list meshes ({GROUP}). "
+        f"In our chart, add meshes.{GROUP} to the value 'kinds'. For any other role: kubefolio doctor --rbac",
         "kinds: the cluster does not serve a (b.example). To see the names: kubectl get crds",
     ]
     assert meshes.counts.is_forbidden

@@ -242,7 +242,8 @@ def test_a_snapshot_from_before_a_kind_was_named_says_so(tmp_path):
     told = []
     (meshes,) = select_named(saved, [f"meshes.{GROUP}"], told.append).named_kinds
     assert meshes.counts.value.cause == "not-recorded"
-    assert told == [f"kinds: the snapshot was saved without meshes ({GROUP}). Save it again: kubefolio snapshot"]
+    advice = "If a collector saves it, add the kind to its value 'kinds'. Or save it again: kubefolio snapshot"
+    assert told == [f"kinds: the snapshot was saved without meshes ({GROUP}). {advice}"]
 
 
 def test_saved_rows_stand_in_during_an_outage_with_their_own_date(tmp_path):

@@ -17,7 +17,7 @@ from kubefolio.cli.terminal.finding import INDENT, Finding
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides
-from kubefolio.core.yaml_nodes import list_pairs
+from kubefolio.core.yaml_nodes import child, list_pairs
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.scaffold.join import Edit
 
@@ -65,23 +65,31 @@ def describe_edit(edit: Edit) -> Finding:
     return Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines())))
 
 
-def place_line(line: str) -> str:
-    """Return where a line of YAML belongs, and below that the line as it's written there.
+def place_line(line: str, cluster: str = "") -> str:
+    """Return where a line of YAML belongs, for the site or one of its clusters, and below that the line as it's there.
 
-    On the screen, the line has the indentation of the site's other options, so that it can be copied whole.
+    On the screen, the line has the indentation of the other options, so that it can be copied whole.
     """
     [(key, value)] = yaml.safe_load(line).items()
     file, options = next(find_options(CONFIG), (CONFIG, None))
-    instead = f", in place of your '{key}'" if key in read_options(CONFIG) else ""
+    written = read_options(CONFIG)
+    holder = PLUGIN
+    if cluster:
+        holder = f"clusters.{cluster}"
+        options = child(child(options, "clusters"), cluster)
+        written = {str(name): each for name, each in written["clusters"].items()}[cluster]
+    where = f"in {file}, in place of your '{key}'" if key in written else f"in {file}"
     if file.suffix == ".toml":
-        header = re.search(rf"\[[\w.]*plugins\.{PLUGIN}\]", file.read_text("utf-8"))
-        place = f"right below {header[0]}" if header else f"into the braces of {PLUGIN}"
-        return f"{place} in {file}{instead}:\n{key} = {_format_toml(value)}"
+        table = re.escape(f"{PLUGIN}.{holder}" if cluster else PLUGIN)
+        header = re.search(rf"\[[\w.]*plugins\.{table}\]", file.read_text("utf-8"))
+        place = f"right below {header[0]}" if header else f"into the braces of {holder}"
+        return f"{place} {where}:\n{key} = {_format_toml(value)}"
     if isinstance(options, yaml.MappingNode) and options.flow_style:
-        comma = "" if instead else ","
-        return f"into the braces of {PLUGIN} in {file}{instead or ', at their start'}:\n{line}{comma}"
+        if key in written:
+            return f"into the braces of {holder} {where}:\n{line}"
+        return f"first into the braces of {holder} {where}:\n{line},"
     column = next((name.start_mark.column for name, _ in list_pairs(options)), _USUAL_COLUMN)
-    return f"below {PLUGIN} in {file}{instead}:\n{' ' * (column - len(INDENT))}{line}"
+    return f"below {holder} {where}:\n{' ' * (column - len(INDENT))}{line}"
 
 
 def _format_toml(value: dict[str, Any] | list[str]) -> str:

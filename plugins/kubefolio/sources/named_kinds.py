@@ -109,7 +109,7 @@ def list_warnings(entries: Iterable[str], named: Iterable[NamedKind], spellings:
 
 def _advise(name: str, gap: Missing, spellings: Spellings) -> str:
     if gap.cause == "forbidden":
-        return "For a role that may: kubefolio doctor --rbac"
+        return f"In our chart, add {name} to the value 'kinds'. For any other role: kubefolio doctor --rbac"
     if gap.cause == "failed":
         return ""
     if name not in spellings and (suggestion := _suggest(name, spellings)):
@@ -117,7 +117,7 @@ def _advise(name: str, gap: Missing, spellings: Spellings) -> str:
     if gap.cause == "not-dumped":
         return f"Add it to your kubectl command, as in: kubectl get crds,{name} -A -o json"
     if gap.cause == "not-recorded":
-        return "Save it again: kubefolio snapshot"
+        return "If a collector saves it, add the kind to its value 'kinds'. Or save it again: kubefolio snapshot"
     return "To see the names: kubectl get crds" if gap.cause == "absent" else ""
 
 

@@ -145,7 +145,9 @@ COMMON: dict[str, str | Conversion] = {
 def plural(kind: str) -> str:
     """Return the name of a kind in API paths, such as `ingresses`, `networkpolicies` and `gateways`."""
     name = re.sub(r"(?<![aeiou])y$", "ie", kind.lower())
-    return f"{name}es" if name.endswith("s") else f"{name}s"
+    if re.search(r"[^A-Zasu]s$", kind):  # it passes for a plural, as `NodeSettings` and `Redis` do
+        return name
+    return f"{name}es" if name.endswith(("s", "x", "ch", "sh")) else f"{name}s"
 
 
 def is_custom_group(group: str) -> bool:

@@ -6,7 +6,7 @@ from contextlib import ExitStack, contextmanager
 from itertools import chain
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
 
@@ -61,6 +61,9 @@ from kubefolio.sources.gitops.follow import environments, flux
 from kubefolio.sources.gitops.follow.delivery import Delivery, Node, without_archives
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
+
+if TYPE_CHECKING:
+    from kubefolio.sources.gitops.describe.named_kinds import CustomCounts
 
 __all__ = ["GitopsFacts", "GitopsSettings", "open_past", "read"]
 
@@ -178,6 +181,32 @@ def _add_named_kinds(
         declared=named_kinds.forget_manifests(facts.declared),
         retired=named_kinds.forget_manifests(facts.retired),
     )
+
+
+class _CustomGroups:
+    """Contains every API group that may have CRDs."""
+
+    def __contains__(self, group: object) -> bool:
+        return "." in str(group)
+
+
+def count_custom(settings: GitopsSettings, cache_dir: Path | None) -> "CustomCounts":
+    """Return the custom resources of every kind that a repository deploys, after `read` has rendered its charts.
+
+    It doesn't save the cache of parsed files, which must stay without the objects of named kinds.
+    """
+    from kubefolio.sources.gitops.describe import named_kinds  # noqa: PLC0415  # few sites need it
+
+    with checkout.opened(settings, cache_dir) as opened, Revisions(opened, settings) as revisions:
+        charts = None
+        if settings.pull_charts and cache_dir:
+            charts = RemoteCharts(cache_dir / "charts", settings.chart_timeout_s, lambda _: None)
+        repo = Repo(opened.tree, BlobCache(cache_dir, cache_name(settings.url)), settings, revisions, charts)
+        repo.named_groups = _CustomGroups()
+        files = list(repo.list_paths())
+        facts = _read_deployed(repo, files, opened)
+        written = list(chain.from_iterable(map(repo.objects, files)))
+        return named_kinds.count_manifests(named_kinds.Deployed(facts.repository, facts.declared, facts.sets), written)
 
 
 @contextmanager

@@ -3,7 +3,7 @@
 A kind is only requested once it's known to be a custom resource, so never one of an aggregated API.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from dataclasses import replace as replace_field
@@ -122,6 +122,14 @@ def read_tables(
     for line in list_warnings(entries, named, cluster.list_spellings(entries)):
         warn(line)
     return named
+
+
+def discover_names(
+    lister: Lister, definitions: Reading[CustomResourceDefinition], groups: Collection[str]
+) -> dict[tuple[str, str], str]:
+    """Return the full names of the custom kinds that a cluster serves in some groups, by group and Kind."""
+    spellings = _Cluster(lister, definitions, ()).list_spellings([f"any.{group}" for group in groups])
+    return {(split_entry(name)[1], next(iter(others))): name for name, others in spellings.items()}
 
 
 class _Cluster:

@@ -3,6 +3,7 @@
 A manifest lacks the plural and the scope of its kind. They come from its CRD, if that's a file of the repository.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
@@ -35,7 +36,7 @@ def read_named_kinds(
     entries: Sequence[str], deployed: Deployed, written: Sequence[Obj], warn: Callable[[str], None]
 ) -> tuple[NamedKind, ...]:
     """Return the named kinds, and warn of each that Git lacks. `written` are the objects in all its files."""
-    definitions = {obj.name: mapping(obj.body.get("defines")) for obj in written if "defines" in obj.body}
+    definitions = _index_definitions(written)
     kinds = {name: string(definition.get("kind")) for name, definition in definitions.items()}
     manifests = list(_list_manifests(deployed))
     types = {(manifest.group, manifest.kind) for _, manifest in manifests}
@@ -49,6 +50,37 @@ def read_named_kinds(
     for line in list_warnings(entries, named, spell_types(custom_types, kinds)):
         warn(line)
     return tuple(named)
+
+
+class CustomCounts(NamedTuple):
+    """All custom resources that a repository deploys, by API group and Kind."""
+
+    objects: dict[tuple[str, str], int]
+    names: dict[tuple[str, str], str]
+    """Of the kinds whose CRD is in the repository."""
+
+
+def count_manifests(deployed: Deployed, written: Sequence[Obj]) -> CustomCounts:
+    """Return how many rows each kind would have if the owner named it."""
+    definitions = _index_definitions(written)
+    names = {(split_entry(name)[1], string(each.get("kind"))): name for name, each in definitions.items()}
+    by_type = defaultdict[tuple[str, str], list[tuple[_Cluster, CustomManifest]]](list)
+    for cluster, manifest in _list_manifests(deployed):
+        by_type[manifest.group, manifest.kind].append((cluster, manifest))
+    objects = {}
+    for key, manifests in by_type.items():
+        is_namespaced = _read_scope(definitions.get(names.get(key, ""), {}))
+        objects[key] = len(list(_list_rows(manifests, is_namespaced=is_namespaced)))
+    return CustomCounts(objects, names)
+
+
+def _index_definitions(written: Sequence[Obj]) -> dict[str, Body]:
+    return {obj.name: mapping(obj.body.get("defines")) for obj in written if "defines" in obj.body}
+
+
+def _read_scope(definition: Body) -> bool | None:
+    """Return whether a CRD's kind is namespaced; None without a CRD."""
+    return {"Namespaced": True, "Cluster": False}.get(string(definition.get("scope")))
 
 
 def _list_manifests(deployed: Deployed) -> Iterator[tuple[_Cluster, CustomManifest]]:
@@ -78,7 +110,7 @@ def _describe_kind(
     if not is_whole:
         unread = Message("charts or other sources that weren't read may have more {kind}", kind=label(name))
         origin = replace(origin, partial=Partial(Missing(unread, "undecidable")))
-    is_namespaced = {"Namespaced": True, "Cluster": False}.get(string(definition.get("scope")))
+    is_namespaced = _read_scope(definition)
     tally = Tally()
     tally.add(_list_rows(manifests, is_namespaced=is_namespaced))
     return NamedKind(name, tally.read_counts(origin), manifests[0][1].kind, is_namespaced, rows=tally.list_rows())

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import posixpath
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -269,7 +269,7 @@ class Repo:
         self.helm_requests: set[str] = set()
         """The `helm_requests` of the builds that are deployed. Many others are only made to find the roots."""
         self.splits: tuple[Split, ...] = ()
-        self.named_groups: frozenset[str] = frozenset()
+        self.named_groups: Container[str] = frozenset()
         """The API groups of the kinds that the owner names. A file with such an object isn't cached."""
         self._revisions = revisions
         self._by_tree = {tree: self}
