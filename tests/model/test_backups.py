@@ -142,7 +142,7 @@ def test_a_total_is_partial_if_it_leaves_out_a_stated_backup():
 def test_the_line_that_doctor_prints_settles_everything(objects, line):
     facts = read_objects(objects)
     (finding,) = examine_backups(facts, StatedBackups(), "")
-    assert finding.text.splitlines()[-1] == line
+    assert finding.text.splitlines()[-1].strip() == line
     stated = msgspec.convert(yaml.safe_load(line)["backups"], StatedBackups)
     settled = state_backups(facts, stated)
     assert judge(settled) == OFF_CLUSTER
