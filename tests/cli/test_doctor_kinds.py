@@ -71,6 +71,13 @@ def test_the_line_keeps_the_named_kinds_and_each_has_one_finding():
     assert f"{MICE}, 1 object\n" in doctor()[1]
 
 
+def test_a_kind_has_its_finding_beside_the_warning_about_a_longer_name():
+    write_dump(topic("a"), kinds=[TOPICS, f"cluster{TOPICS}"])
+    said = doctor()[1]
+    assert "the dump has no clustertopics" in said
+    assert f" {TOPICS}, 1 object\n" in said
+
+
 @pytest.mark.parametrize("indent", [6, 8])
 def test_git_gives_what_is_deployed_with_the_plural_of_its_crd(indent):
     source = {"repoURL": "https://github.com/example/lab", "path": "shop"}

@@ -6,7 +6,6 @@ from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
-from kubefolio.sources.named_kinds import label
 
 _OPTION = "kinds: "
 
@@ -22,7 +21,9 @@ def examine_named(facts: FactSet, warnings: Iterable[str], area: str) -> Iterato
     texts = [warning.partition(_OPTION)[2] for warning in warnings]
     failures = [kind.counts.value.missing for kind in facts.named_kinds if is_failure(kind.counts.value)]
     for kind in facts.named_kinds:
-        if any(label(kind.name) in text for text in texts) or kind.counts.origin.failure:
+        gap = kind.counts.gap()
+        has_warning = gap and any(text.startswith(gap.missing) for text in texts)
+        if has_warning or kind.counts.origin.failure:
             continue
         for counts in seen(kind.counts):
             at_least = "at least " if kind.counts.origin.partial else ""
