@@ -67,6 +67,7 @@ def define_topics() -> dict[str, Any]:
     definition["spec"]["names"]["shortNames"] = ["tp"]
     columns = [{"name": name, "type": "string" if name == "text" else name} for name in VALUES]
     columns += [{"name": "Token", "type": "string"}, {"name": "Pin", "type": "string", "format": "password"}]
+    columns.append({"name": "MountsToken", "type": "boolean"})
     with_paths = [column | {"jsonPath": f".spec.{column['name'].lower()}"} for column in columns]
     definition["spec"]["versions"][0]["additionalPrinterColumns"] = with_paths
     return definition
@@ -75,8 +76,12 @@ def define_topics() -> dict[str, Any]:
 def list_topics() -> Iterator[dict[str, Any]]:
     for number in range(7):
         spec = {name: values[number] for name, values in VALUES.items()} | {"unprinted": "quince-never-stored"}
+        spec["mountstoken"] = number < 3
         status = {"conditions": [build_condition(number)]} if number < 6 else {"conditions": {"Ready": True}}
-        yield build_object(f"{GROUP}/v1", "Topic", f"topic-{number}", NAMESPACES[number % 2], spec=spec, status=status)
+        topic = build_object(f"{GROUP}/v1", "Topic", f"topic-{number}", NAMESPACES[number % 2], spec=spec)
+        marks = {"app.kubernetes.io/version": "quince", "team": "quince"}
+        topic["metadata"] |= {"labels": marks, "annotations": marks}
+        yield topic | {"status": status}
 
 
 def list_upstream_objects() -> Iterator[dict[str, Any]]:
@@ -176,6 +181,11 @@ def test_every_type_of_cell_equals_kubectls_and_nothing_else_is_stored(server: A
         ({"text": "postgres://app:quince@db.example.org/shop"}, "postgres://db.example.org/shop"),
         ({"text": "can't reach https://bot:quince@git.example.org: 401"}, "can't reach https://git.example.org: 401"),
         ({"text": "https://blob.example.org/a?sig=quince"}, "https://blob.example.org/a?…"),
+        ({"text": "https://app.example.org/#quince"}, "https://app.example.org/#…"),
+        ({"text": "https://quince@git.example.org/a"}, "https://git.example.org/a"),
+        ({"text": "ssh://git:quince@git.example.org/a"}, "ssh://git.example.org/a"),
+        ({"text": "error:password=quince7"}, "error:password=…"),
+        ({"text": "token: quinceX7k2Lm9Pq"}, "token: …"),
         ({"text": "host=db password=quince7"}, "host=db password=…"),
         ({"text": "uses ghp_" + "quince7Xk2Lm9Pq4Rs8Tv1Wy6Zb3Cd5Fg0Hj"}, "uses …"),
         ({"text": f"{'x ' * 55}https://a:quince@b.example.org"}, f"{'x ' * 55}https://b…"),
@@ -183,7 +193,7 @@ def test_every_type_of_cell_equals_kubectls_and_nothing_else_is_stored(server: A
         ({"token": "quince"}, "…"),
         ({"pin": "quince"}, "…"),
     ],
-    ids=range(9),
+    ids=range(14),
 )
 def test_a_cell_is_short_and_has_no_credential(server: ApiServer, spec: dict[str, str], cell: str) -> None:
     server.create_many([build_object(f"{GROUP}/v1", "Topic", "leaky", "billing", spec=spec)])
@@ -191,6 +201,21 @@ def test_a_cell_is_short_and_has_no_credential(server: ApiServer, spec: dict[str
     server.raw("DELETE", f"/apis/{GROUP}/v1/namespaces/billing/topics/leaky")
     assert "".join(facts.named_kinds[0].rows[0].cells) == cell
     assert b"quince" not in encode_snapshot(facts)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ssh://git@git.example.org/me/infra",
+        "arn:aws:secretsmanager:eu-west-1:123456789012:secret:prod/db-AbC123",
+        "secretName=tls-2024",
+    ],
+)
+def test_a_cell_that_only_names_a_login_or_a_secret_stays(server: ApiServer, text: str) -> None:
+    server.create_many([build_object(f"{GROUP}/v1", "Topic", "plain", "billing", spec={"text": text})])
+    facts, _ = read(server.kubeconfig, TOPICS, page_size=500)
+    server.raw("DELETE", f"/apis/{GROUP}/v1/namespaces/billing/topics/plain")
+    assert "".join(facts.named_kinds[0].rows[0].cells) == text
 
 
 def test_the_bound_keeps_unready_objects_whatever_the_pages(server: ApiServer) -> None:
@@ -255,15 +280,23 @@ def test_a_misspelt_kind_gets_one_line_with_the_right_name(server: ApiServer, en
 def test_a_forbidden_kind_gets_one_line_and_takes_nothing_away(server: ApiServer) -> None:
     facts, told = read(grant(server, "few", f"namespaces,pods,{TOPICS}"), TOPICS, MESHES, "a.b.example")
     absent, meshes, topics = facts.named_kinds
+    advice = f"In our chart, add {MESHES} to the value 'kinds'. For any other role: kubefolio doctor --rbac"
     assert told == [
-        f"kinds: the service account may not list meshes ({GROUP}). "
-        f"In our chart, add meshes.{GROUP} to the value 'kinds'. For any other role: kubefolio doctor --rbac",
+        f"kinds: the service account may not list meshes ({GROUP}). {advice}",
         "kinds: the cluster does not serve a (b.example). To see the names: kubectl get crds",
     ]
     assert meshes.counts.is_forbidden
     assert isinstance(absent.counts.value, Missing)
     assert len(topics.rows) == 7  # though the account may not list CRDs
     assert not failed_sources(facts)
+
+
+def test_discovery_tells_a_built_in_kind_from_a_custom_one_if_crds_are_forbidden(server: ApiServer) -> None:
+    leases = "leases.coordination.k8s.io"
+    facts, (line,) = read(grant(server, "leases", f"pods,{leases},{TOPICS}"), leases, TOPICS)
+    assert facts.custom_resource_definitions.is_forbidden
+    assert "leases (coordination.k8s.io) isn't a custom resource" in line
+    assert [len(kind.rows) for kind in facts.named_kinds] == [0, 7]
 
 
 def test_a_kind_is_listed_in_the_namespaces_that_permit_it(server: ApiServer) -> None:
@@ -316,3 +349,16 @@ def test_the_snapshot_stands_in_for_a_kind_that_fails(front: FaultyProxy, tmp_pa
     output = site.succeed("build", "-d", str(tmp_path / "out"))
     assert output.count("topics") == 1
     assert any("topic-6" in page.read_text("utf-8") for page in (tmp_path / "out").rglob("index.html"))
+
+
+@pytest.mark.parametrize("file", ["snapshot.json", "snapshot.age"])
+def test_a_snapshot_keeps_a_count_that_cannot_be_read_now(front: FaultyProxy, tmp_path: Path, file: str) -> None:
+    site = SmallSite(tmp_path)
+    sources = {"kubernetes": {"kubeconfig": str(front.kubeconfig)}}
+    site.configure(sources=sources, kinds=[TOPICS, MESHES], badges=[f"kinds.{TOPICS}.total"])
+    front.faults.set(r"/meshes\?", faults.status(403))
+    site.succeed("snapshot", file)
+    site.succeed("snapshot", file)  # it never had the Meshes
+    front.faults.set(r"/topics\?", faults.status(403))
+    assert f"may not list topics ({GROUP})" in site.refuse("snapshot", file, code=3)
+    site.succeed("snapshot", file, "--accept-loss")

@@ -38,9 +38,10 @@ def parse_row(item: bytes | msgspec.Raw, cells: tuple[Untrusted, ...] = ()) -> N
     except msgspec.ValidationError:
         wire = _METADATA.decode(mend(item, _TRACKED.wire)[0])
     marks = _TRACKED.parse(wire)
+    tracking = msgspec.structs.replace(marks.tracking, version=Untrusted(""))  # it leads to no application
     ready, reason = _read_condition(item)
     return NamedObject(
-        marks.namespace, marks.name, owner=marks.owner, tracking=marks.tracking, ready=ready, reason=reason, cells=cells
+        marks.namespace, marks.name, owner=marks.owner, tracking=tracking, ready=ready, reason=reason, cells=cells
     )
 
 

@@ -41,6 +41,10 @@ class _Resource(Wire):
     short_names: list[str] | None = None
     verbs: list[str] | None = None
 
+    @property
+    def is_custom(self) -> bool:
+        return self.verbs == _VERBS_OF_A_CRD
+
 
 class _Resources(Wire):
     resources: list[_Resource] | None = None
@@ -56,6 +60,11 @@ class _Column(Wire):
     type: str = ""
     format: str = ""
     priority: int = 0
+
+    @property
+    def has_credentials(self) -> bool:
+        """Return whether its CRD says so. Under a heading such as `Automount Token`, a boolean is none."""
+        return self.type != "boolean" and is_secret_column(self.name, self.format)
 
 
 class _Row(Wire):
@@ -83,7 +92,7 @@ class _TableListing:
     def add_page(self, body: bytes) -> str:
         table = msgspec.json.decode(body, type=_Table)
         self._set_columns(table.column_definitions)
-        is_secret = {at: is_secret_column(column.name, column.format) for at, column in self.list_shown()}
+        is_secret = {position: column.has_credentials for position, column in self.list_shown()}
         self.tally.add(parse_row(row.object, tuple(_print_cells(row, is_secret))) for row in table.rows or ())
         return table.metadata.continue_
 
@@ -128,8 +137,12 @@ def discover_names(
     lister: Lister, definitions: Reading[CustomResourceDefinition], groups: Collection[str]
 ) -> dict[tuple[str, str], str]:
     """Return the full names of the custom kinds that a cluster serves in some groups, by group and Kind."""
-    spellings = _Cluster(lister, definitions, ()).list_spellings([f"any.{group}" for group in groups])
-    return {(split_entry(name)[1], next(iter(others))): name for name, others in spellings.items()}
+    cluster = _Cluster(lister, definitions, ())
+    names = {}
+    for group in groups:
+        for resource in cluster.discover_custom(group):
+            names[group, resource.kind] = f"{resource.name}.{group}"
+    return names
 
 
 class _Cluster:
@@ -177,7 +190,7 @@ class _Cluster:
         served = self._discover(group).get(resource)
         if served is None:
             return absent
-        return served if name in self._definitions or served.resource.verbs == _VERBS_OF_A_CRD else not_custom
+        return served if name in self._definitions or served.resource.is_custom else not_custom
 
     def _list_custom_groups(self) -> set[str]:
         """Return the served groups that may have CRDs."""
@@ -221,18 +234,17 @@ class _Cluster:
         spellings = {str(name): [str(definition.kind)] for name, definition in self._definitions.items()}
         for group in sorted(self._list_custom_groups()):
             if any(self._may_be_in(entry, group) for entry in entries):
-                with suppress(FetchError, *UNREADABLE):
-                    spellings |= self._spell_group(group)
+                for resource in self.discover_custom(group):
+                    others = [resource.kind, resource.singular_name, *(resource.short_names or ())]
+                    spellings[f"{resource.name}.{group}"] = others
         return spellings
 
     def _may_be_in(self, entry: str, group: str) -> bool:
         typed = split_entry(entry)[1]
         return group in (typed, drop_version(typed)) or not is_full_name(entry)
 
-    def _spell_group(self, group: str) -> dict[str, list[str]]:
-        spellings = {}
-        for _, resource in self._discover(group).values():
-            if resource.verbs == _VERBS_OF_A_CRD:
-                others = [resource.kind, resource.singular_name, *(resource.short_names or ())]
-                spellings[f"{resource.name}.{group}"] = others
-        return spellings
+    def discover_custom(self, group: str) -> list[_Resource]:
+        """Return the custom kinds of a group; none if its discovery fails."""
+        with suppress(FetchError, *UNREADABLE):
+            return [resource for _, resource in self._discover(group).values() if resource.is_custom]
+        return []
