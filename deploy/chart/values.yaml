@@ -43,7 +43,7 @@ gitops: ""
 prometheus: ""
 # The URLs of sources.kubernetes.tunnels in mkdocs.yml, so that the network policy allows them.
 tunnels: []
-# Custom resources that the role may also list: `kinds` in mkdocs.yml. A collector without `site` reads these.
+# Custom resources that the role may also list: `kinds` in mkdocs.yml. A collector without `site` saves their counts.
 kinds: []
 
 collector:

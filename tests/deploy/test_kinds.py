@@ -33,7 +33,9 @@ def test_a_site_from_an_image_still_has_no_role():
 
 def test_a_collector_without_a_site_gets_the_option():
     (options,) = find(render("collector", kinds=KINDS), "ConfigMap")
-    assert yaml.safe_load(options["data"]["mkdocs.yml"]) == {"plugins": [{"kubefolio": {"kinds": sorted(KINDS)}}]}
+    counts = [f"kinds.{kind}.{count}" for kind in sorted(KINDS) for count in ("total", "ready")]
+    wanted = {"kinds": sorted(KINDS), "badges": counts}
+    assert yaml.safe_load(options["data"]["mkdocs.yml"]) == {"plugins": [{"kubefolio": wanted}]}
     (options,) = find(render("collector"), "ConfigMap")
     assert list(options["data"]) == ["public.yml"]
 

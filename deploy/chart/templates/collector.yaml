@@ -15,10 +15,16 @@ data:
   public.yml: |
     {{- toYaml .Values.collector.public | nindent 4 }}
   {{- if .Values.kinds }}
+  # A snapshot only gets the counts that its site uses. Without the site, that may be any, so all are named as badges.
   mkdocs.yml: |
     plugins:
       - kubefolio:
           kinds: {{ include "kubefolio.kinds" . }}
+          badges:
+            {{- range include "kubefolio.kinds" . | fromJsonArray }}
+            - kinds.{{ . }}.total
+            - kinds.{{ . }}.ready
+            {{- end }}
   {{- end }}
 ---
 {{- else if .Values.collector.public }}
