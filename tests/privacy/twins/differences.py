@@ -4,7 +4,7 @@ import random
 from dataclasses import replace
 from functools import partial
 
-from tests.privacy.twins.lab import DOMAIN, LAST, PROTECTIONS, tag
+from tests.privacy.twins.lab import DOMAIN, LAST, PROTECTIONS, Machine, tag
 from tests.privacy.twins.owner import find_namesake
 
 _TRANSMISSION = tag("lscr.io/linuxserver/transmission", "4.0.5", "4.0.6")
@@ -108,6 +108,15 @@ def _write(lab, **texts):
     return private, replace(private, **texts)
 
 
+def _run_machines(part, name, lab):
+    # Git and its controller list a machine like any other object, so `objects: publish` approves that name.
+    is_name_approved = part == "public" and lab.decisions.get("objects") == "publish"
+    other_name = name if is_name_approved else find_namesake(name, "quokka{}")
+    first = Machine(name, instances=("numbat",))
+    second = Machine(other_name, "colossal", "NoBootDisk", ("dingo", "echidna", "galah"))
+    return _vary(part, {"machine": first}, {"machine": second}, lab)
+
+
 HIDDEN = {f"hidden: {name}": differ for name, differ in OF_HIDDEN.items()}
 HIDDEN_LATER = {f"hidden later: {name}": partial(_hide_from, LAST + 1, differ) for name, differ in OF_HIDDEN.items()}
 AUDIT = {f"audit: {protection}": partial(_protect, protection) for protection in PROTECTIONS}
@@ -136,7 +145,12 @@ REFERENCE = ADDRESSES | {
     "reference: details": partial(_vary, "public", _DETAILS, _OTHER_DETAILS),
     "reference: path": partial(_vary, "public", {}, {"path": "/albums"}),
 }
-DIFFERENCES = HIDDEN | HIDDEN_LATER | AUDIT | ORDER | REFERENCE | TEXT
+NAMED_KINDS = {
+    "named kinds: of a public application": partial(_run_machines, "public", "wombat"),
+    "named kinds: of a hidden application": partial(_run_machines, "hidden", "bilby"),
+}
+"""Names, cells, conditions, and the counts that the owner doesn't use. No option publishes them."""
+DIFFERENCES = HIDDEN | HIDDEN_LATER | AUDIT | ORDER | REFERENCE | TEXT | NAMED_KINDS
 
 
 def differ_in_many(differences, lab, seed):

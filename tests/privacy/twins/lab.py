@@ -16,6 +16,21 @@ PROTECTIONS = (
     *("Velero backup", "VolSync backup", "probes", "non-root user", "privileges", "host path", "limits"),
     *("Pod Security", "certificate", "sealed secret", "external secret", "orphaned policy", "sign-in"),
 )
+MACHINES = "virtualmachines.kubevirt.io"
+INSTANCES = "virtualmachineinstances.kubevirt.io"
+"""The kinds that a lab with machines names. Its owner shows the number of the first, and no other count."""
+
+
+@dataclass(frozen=True)
+class Machine:
+    """A VirtualMachine, which Git declares, and the instances that its operator makes."""
+
+    name: str
+    size: str = "petite"
+    """A cell of its row."""
+    failure: str = ""
+    """The reason why it isn't ready; empty if it is."""
+    instances: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -65,6 +80,7 @@ class App:
     robustness: str = "healthy"
     primary: int = 1
     is_budget_stale: bool = False
+    machine: Machine | None = None
 
     @property
     def objects_name(self):
@@ -90,6 +106,11 @@ class Lab:
     draft: str = "Moving house"
     example: str = "nodes.total"
     """The measure in a page's code example."""
+
+    @property
+    def kinds(self):
+        """The option `kinds`."""
+        return [MACHINES, INSTANCES] if any(app.machine for app in self.apps.values()) else []
 
     def change(self, part, **fields):
         """Return the lab with other values for one application."""

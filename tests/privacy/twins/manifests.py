@@ -4,6 +4,7 @@ import json
 from zlib import crc32
 
 from tests.privacy.twins.lab import TIMES
+from tests.real.servers.definitions import build_crd
 
 REPOSITORY = "https://git.example.org/ada/homelab.git"
 _READY = [{"type": "Ready", "status": "True"}]
@@ -93,6 +94,8 @@ def _declare(app, stage):
         size = {"requests": {"storage": f"{app.size_gib}Gi"}}
         spec = {"accessModes": ["ReadWriteMany"], "storageClassName": app.storage_class, "resources": size}
         yield thing("v1", "PersistentVolumeClaim", spec, app.claim)
+    if app.machine:
+        yield thing("kubevirt.io/v1", "VirtualMachine", {"size": app.machine.size}, app.machine.name)
     protections = {
         "network policy": ("networking.k8s.io/v1", "NetworkPolicy", {"podSelector": selector}),
         "Cilium policy": ("cilium.io/v2", "CiliumNetworkPolicy", {"endpointSelector": selector, "ingress": [{}]}),
@@ -175,6 +178,14 @@ def _name_volume(part):
     return f"pvc-{crc32(part.encode()):08x}-0000-4000-8000-000000000000"
 
 
+def _start_instances(app, machine):
+    owner = {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachine", "name": app.machine.name, "controller": True}
+    parts = {"spec": machine["spec"], "status": machine["status"]}
+    for name in app.machine.instances:
+        metadata = {"ownerReferences": [owner]}
+        yield _thing("kubevirt.io/v1", "VirtualMachineInstance", app.namespace, name, metadata, **parts)
+
+
 def _apply(lab, part, stage):
     """Yield an application's manifests as the API server returns them, and the volume that its claim gets."""
     app = lab.apps[part]
@@ -187,6 +198,10 @@ def _apply(lab, part, stage):
             manifest["status"] = {"loadBalancer": {"ingress": [{"ip": "192.168.7.2"}]}}
         elif manifest["kind"] == "ReplicationSource":
             manifest["status"] = {"lastSyncTime": _time(stage)}
+        elif manifest["kind"] == "VirtualMachine":
+            failure = app.machine.failure
+            manifest["status"] = {"conditions": [{"type": "Ready", "status": str(not failure), "reason": failure}]}
+            yield from _start_instances(app, manifest)
         elif manifest["kind"] == "PersistentVolumeClaim":
             size = {"storage": f"{app.size_gib}Gi"}
             name = _name_volume(part)
@@ -291,6 +306,8 @@ def _list_nodes(lab):
 def list_objects(lab, stage, commits):
     """Yield the objects in the cluster. `commits` has the last commit of each stage."""
     yield from _list_nodes(lab)
+    for kind in ("VirtualMachine", "VirtualMachineInstance") if lab.kinds else ():
+        yield build_crd("kubevirt.io", kind, ["v1"])
     yield _thing("networking.k8s.io/v1", "IngressClass", "", "nginx", spec={"controller": "k8s.io/ingress-nginx"})
     for name in ("nfs", "local-path"):
         yield _thing("storage.k8s.io/v1", "StorageClass", "", name, provisioner="nfs.csi.k8s.io")

@@ -19,7 +19,7 @@ from kubefolio.privacy.aliases import ALPHABET, Aliases, Kind
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.privacy import KEY
-from tests.privacy.twins.lab import DOMAIN, LAST, RECORDED, TIMES, Lab
+from tests.privacy.twins.lab import DOMAIN, INSTANCES, LAST, MACHINES, RECORDED, TIMES, Lab
 from tests.privacy.twins.manifests import list_objects
 from tests.privacy.twins.sources import commit_stage, git, serve_objects, write_samples
 from tests.real.servers.kubeconfig import write_kubeconfig
@@ -64,6 +64,15 @@ _LOOPS = """\
 - {{ workload.namespace }} {{ workload.name }} {{ workload.containers[0].image }}
 {% endfor %}
 """
+_MACHINES = f"""
+I run [2](measure:kinds.{MACHINES}.total) machines.
+
+{{{{ portfolio("{MACHINES}") }}}}
+
+{{{{ portfolio("{INSTANCES}", application="snaps") }}}}
+
+{{{{ portfolio("application", name="snaps") }}}}
+"""
 
 
 def alias(name, kind="name"):
@@ -93,6 +102,8 @@ class Owner:
         write_starter(build_starter(answers), self.site.folder)
         config = self.site.read("mkdocs.yml").replace("max_age: 24h", "max_age: 36500d")
         config = config.replace("  name: material\n", f"  name: material\n  language: {self.lab.language}\n")
+        if self.lab.kinds:
+            config = config.replace("      max_age:", f"      kinds: {self.lab.kinds}\n      max_age:")
         self.site.write("mkdocs.yml", f"{config}  /own.md\n  /notes.md\n  /loops.md\n")
         self._write_pages()
         (self._home / "homelab").mkdir()
@@ -101,7 +112,7 @@ class Owner:
 
     def _write_pages(self):
         lab = self.lab
-        self.site.write("docs/own.md", _OWN_PAGE)
+        self.site.write("docs/own.md", _OWN_PAGE + _MACHINES if lab.kinds else _OWN_PAGE)
         if "kubernetes" in lab.sources:
             self.site.write("docs/loops.md", _LOOPS)
         self.site.write("docs/blog/posts/first.md", "---\ndate: 2026-11-01\n---\n# First\n\nIt runs.\n")
@@ -140,6 +151,7 @@ class Owner:
             kubeconfig = write_kubeconfig(self._home / "kubeconfig", url=url, token="none")
             sources = {"kubernetes": {"kubeconfig": str(kubeconfig)}, "gitops": "../homelab", "prometheus": prometheus}
             options = {"sources": {name: sources[name] for name in self.lab.sources}, "portfolio": {"name": "Ada"}}
+            options["kinds"] = self.lab.kinds
             settings = replace(load_settings(self.site.folder / "mkdocs.yml", options), edition="public")
             facts = collect(settings, TIMES[stage])
         facts = add_track_record(facts, settings, TIMES[stage], ignore, reads_past=True)

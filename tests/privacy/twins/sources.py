@@ -10,6 +10,7 @@ from datetime import timedelta
 from kubefolio.integrations import KINDS
 from tests.privacy.twins.lab import LAST, NOW, TIMES
 from tests.privacy.twins.manifests import list_files, name_pods
+from tests.real.servers.definitions import plural
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
 
@@ -20,6 +21,7 @@ _SERVED = (
     *("cert-manager.io/v1", "bitnami.com/v1alpha1", "external-secrets.io/v1", "longhorn.io/v1beta2", "k8up.io/v1"),
     *("postgresql.cnpg.io/v1", "barmancloud.cnpg.io/v1", "kopiur.home-operations.com/v1alpha1"),
 )
+_KUBEVIRT = "kubevirt.io/v1"
 
 
 def git(folder, *arguments, at=NOW):
@@ -53,9 +55,11 @@ def serve_objects(objects):
     by_kind = defaultdict(list)
     for one in sorted(objects, key=lambda one: (one["metadata"].get("namespace", ""), one["metadata"]["name"])):
         by_kind[one["apiVersion"], one["kind"]].append(one)
+    served = (*_SERVED, _KUBEVIRT) if by_kind[_KUBEVIRT, "VirtualMachine"] else _SERVED
     bodies = {
         "/version": {"gitVersion": "v1.34.6", "major": "1", "minor": "34"},
-        "/apis": {"groups": [{"versions": [{"groupVersion": version}]} for version in _SERVED]},
+        "/apis": {"groups": [{"versions": [{"groupVersion": version}]} for version in served]},
+        **_serve_machines(by_kind),
     }
     for kind in KINDS:
         for version in {"v1", *_SERVED}.intersection(kind.versions):
@@ -66,6 +70,21 @@ def serve_objects(objects):
         return Answer(200 if body else 404, json.dumps(body or {}).encode())
 
     return serving(ask, Faults())
+
+
+def _serve_machines(by_kind):
+    """Return KubeVirt's discovery and its lists, as Tables, by their paths."""
+    columns = [{"name": "Name", "type": "string", "format": "name"}, {"name": "Size", "type": "string"}]
+    resources = [{"name": plural(kind), "kind": kind} for kind in ("VirtualMachine", "VirtualMachineInstance")]
+    bodies = {
+        "/apis/kubevirt.io": {"versions": [{"groupVersion": _KUBEVIRT}]},
+        f"/apis/{_KUBEVIRT}": {"resources": resources},
+    }
+    for resource in resources:
+        objects = by_kind[_KUBEVIRT, resource["kind"]]
+        rows = [{"cells": [one["metadata"]["name"], one["spec"]["size"]], "object": one} for one in objects]
+        bodies[f"/apis/{_KUBEVIRT}/{resource['name']}"] = {"columnDefinitions": columns, "rows": rows}
+    return bodies
 
 
 def _list_series(lab, app):

@@ -14,6 +14,7 @@ from tests.privacy.twins.differences import (
     DIFFERENCES,
     HIDDEN,
     HIDDEN_LATER,
+    NAMED_KINDS,
     ORDER,
     REFERENCE,
     TEXT,
@@ -102,6 +103,20 @@ def test_twins_that_publish_their_lists_still_publish_the_same(kind, seed, tmp_p
     twins = differ_in_many(differences, invent_lab(seed), seed)
     assert_alike(kind, [replace(lab, decisions=lab.decisions | {"reference": "publish"}) for lab in twins], tmp_path)
     assert list(tmp_path.glob("first/**/applications/lists/secrets/index.html"))
+
+
+@pytest.mark.parametrize(
+    ("seed", "reference"),
+    [(0, "hide"), (1, "publish"), (2, "publish"), pytest.param(3, "publish", marks=pytest.mark.nightly)],
+)
+def test_the_rows_of_a_named_kind_are_private_whatever_the_owner_publishes(seed, reference, tmp_path):
+    lab = invent_lab(seed)
+    lab = replace(lab, decisions=lab.decisions | {"reference": reference})
+    assert_alike("named kinds", differ_in_many(NAMED_KINDS, lab, seed), tmp_path)
+    private = (tmp_path / "second/private.json").read_text("utf-8")
+    in_rows = ("colossal", "NoBootDisk", "echidna") if "kubernetes" in lab.sources else ("quokka",)
+    assert all(word in private for word in in_rows)
+    assert "I run [2" in (tmp_path / "second/website/site/own/index.md").read_text("utf-8")
 
 
 @pytest.mark.real
