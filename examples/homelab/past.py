@@ -19,6 +19,7 @@ from kubefolio.model.zones import locate
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import EVERYTHING
+from kubefolio.privacy.named_kinds import without_named_kinds
 from kubefolio.privacy.traffic import withhold_traffic
 
 HISTORY = Path(__file__).parent / "history.jsonl"
@@ -72,7 +73,8 @@ T = TypeVar("T")
 
 def list_lines() -> list[State]:
     """Return the lines of the history, oldest first; the last is the snapshot's."""
-    facts = withhold_traffic(locate(read_example()), EVERYTHING)
+    example = without_named_kinds(read_example())  # a history only has the counts that its site uses
+    facts = withhold_traffic(locate(example), EVERYTHING)
     now = take_state(facts, replace(CATALOGUE, mentioned=tuple(RESULTS)), last=State(NOW, backups=EARLIER_BACKUPS))
     if now is None:
         raise ValueError("the snapshot of the example has nothing to take")

@@ -41,6 +41,8 @@ from tests.real.servers.prometheus import running_prometheus
 
 SNAPSHOT = Path(__file__).parent / "snapshot.json"
 MEASURES = Path(__file__).parents[2] / "measures.yml"
+_KINDS = ("clusterpolicies.kyverno.io",)
+"""As in the demo's `mkdocs.yml`."""
 
 
 @dataclass(frozen=True)
@@ -105,7 +107,7 @@ def record_facts(stage: Stage, output: Path) -> None:
             gitops=GitopsSettings(url=str(stage.repository), ref="main"),
             prometheus=PrometheusSettings(url=stage.prometheus_url),
         )
-        settings = Settings(sources=sources, track_record=TrackRecordSettings(timeout_s=600.0))
+        settings = Settings(sources=sources, kinds=_KINDS, track_record=TrackRecordSettings(timeout_s=600.0))
         facts = collect(settings, stage.now, catalogue=load_catalogue(str(MEASURES)))
     facts = add_track_record(facts, settings, stage.now, ignore, reads_past=True)
     facts = msgspec.structs.replace(

@@ -31,4 +31,5 @@ Cluster:
     CiliumEgressGatewayPolicy, CiliumIdentity, CiliumLoadBalancerIPPool, CiliumNode]
   cilium.io/v2alpha1: [CiliumEndpointSlice, CiliumL2AnnouncementPolicy, CiliumPodIPPool]
   gateway.networking.k8s.io/v1: [GatewayClass]
+  kyverno.io/v1: [ClusterPolicy]
   postgresql.cnpg.io/v1: [ClusterImageCatalog]

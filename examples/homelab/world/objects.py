@@ -19,9 +19,6 @@ from examples.homelab.world.storage import bind_claim, build_longhorn_nodes, bui
 from examples.homelab.world.storage_operators import run_longhorn, run_recurring_job, run_schedule
 from examples.homelab.world.workloads import Circumstances, is_workload, run_workload
 
-_NO_DEFINITION = frozenset({"kyverno.io"})
-"""API groups in an Application's status whose CRDs aren't loaded."""
-
 _FROM_THE_START = frozenset({"", "default", "kube-node-lease", "kube-public", "kube-system", "argocd"})
 """Namespaces as old as the cluster; "" stands for cluster-scoped objects."""
 
@@ -39,9 +36,9 @@ def build_world(revision: str) -> list[Obj]:
     """
     cluster, apps = load_cluster(), load_apps()
     delivered = {app.name: _delivered(app) for app in apps}
-    known = [item for items in delivered.values() for item in items if group_of(item) not in _NO_DEFINITION]
+    deployed = [item for items in delivered.values() for item in items]
     around = _circumstances(cluster, apps)
-    running = list(_run(known, cluster, around))
+    running = list(_run(deployed, cluster, around))
     applications = [build_application(app, delivered[app.name], revision) for app in apps]
     everything = [*running, *applications, *build_root(applications, revision)]
     return sorted(_finish(everything, cluster), key=lambda item: (item["kind"], group_of(item), *identity(item)))

@@ -67,6 +67,10 @@ def _issuer(item: Obj, around: Surroundings) -> Obj:
     return {"conditions": [ready], "acme": {"lastRegisteredEmail": item["spec"]["acme"]["email"]}}
 
 
+def _policy(_item: Obj, around: Surroundings) -> Obj:
+    return {"conditions": [around.ready("Succeeded")]}
+
+
 def _autoscaler(item: Obj, around: Surroundings) -> Obj:
     low = item["spec"]["minReplicas"]
     usage = {"averageUtilization": 6 + number(identity(item)[2], 30), "averageValue": "9m"}
@@ -178,6 +182,7 @@ _WRITERS: dict[tuple[str, str], Callable[[Obj, Surroundings], Obj]] = {
     ("Alertmanager", "monitoring.coreos.com"): _operated,
     ("Certificate", "cert-manager.io"): _certificate,
     ("ClusterIssuer", "cert-manager.io"): _issuer,
+    ("ClusterPolicy", "kyverno.io"): _policy,
     ("Gateway", "gateway.networking.k8s.io"): _gateway,
     ("GatewayClass", "gateway.networking.k8s.io"): _gateway_class,
     ("HTTPRoute", "gateway.networking.k8s.io"): _route,
