@@ -26,6 +26,7 @@ from tests.forking import forked
 ROOT = Path(__file__).parents[1]
 GUIDE = ROOT / "guide/docs"
 CHART_SCHEMA = json.loads((ROOT / "deploy/chart/values.schema.json").read_bytes())
+_PLUGIN = "  - kubefolio:\n"
 
 
 class Example(NamedTuple):
@@ -115,6 +116,7 @@ def test_example_pages_build_strictly(tmp_path: Path) -> None:
         example for example in list_examples("yaml") if example.page.endswith("how-to/write-your-portfolio.md")
     )
     files = {"claims.yml": claims.text, "mkdocs.yml": f"site_name: Example\ntheme: {{name: material}}\n{profile.text}"}
+    files["mkdocs.yml"] = files["mkdocs.yml"].replace(_PLUGIN, f"{_PLUGIN}      kinds: [clusterpolicies.kyverno.io]\n")
     files["main.py"] = next(example.text for example in list_examples("python") if "define_env" in example.text)
     for example in list_examples("markdown|jinja"):
         if "decisions:" in example.text:

@@ -22,7 +22,7 @@ description: Which tools kubefolio understands, and how far.
 # Supported tools
 
 kubefolio reads the resources of these tools if your cluster has them. `kubefolio doctor --rbac` lists them all.
-Other software appears as an application. To list its custom resources, name them under [`kinds`](options.md).
+Other software appears as an application. You can [list its custom resources](../how-to/list-your-custom-resources.md).
 
 | Tool | What kubefolio understands |
 |---|---|
