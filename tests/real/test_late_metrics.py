@@ -22,7 +22,7 @@ from kubefolio.cli import main
 from kubefolio.core.files import cache_folder
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.reading.late_metrics import BEING_READ, WAS_READ
+from kubefolio.pipeline.reading.without_waiting import BEING_READ, WAS_READ
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.faults import Answer, Faults, hold_until, status
 from tests.real.servers.faulty import query_of

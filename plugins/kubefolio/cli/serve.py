@@ -21,7 +21,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.core.errors import SettingsError
-from kubefolio.pipeline.reading.late_metrics import BEING_READ, WAS_READ
+from kubefolio.pipeline.reading.without_waiting import BEING_READ, WAS_READ
 from kubefolio.scaffold.layout import find_values
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 

@@ -9,10 +9,9 @@ from __future__ import annotations
 
 import gc
 import time
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from concurrent.futures import CancelledError, Future
-from contextlib import contextmanager
-from contextvars import ContextVar, copy_context
+from contextvars import copy_context
 from datetime import datetime
 from threading import Event, Thread
 
@@ -21,15 +20,12 @@ from msgspec.structs import replace
 from kubefolio.core.frozen import frozen
 from kubefolio.core.progress import listen
 from kubefolio.facts.base import PENDING, Origin, Reading
-from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings, connect
 from kubefolio.sources.prometheus.proxy import uses_proxy
 
-BEING_READ = "Prometheus is still being read. The pages get its metrics when it's done"
-WAS_READ = "Prometheus has been read"
 NOT_YET = Reading[QueryResult](PENDING, Origin("prometheus", "/api/v1/query", failure=PENDING))
 _Read = Callable[[], FactSet]
 _CLEAN_UP_S = 0.3
@@ -48,34 +44,6 @@ class LiveFacts:
 
 
 @frozen
-class MetricsSource:
-    """The Prometheus of a snapshot that `try` has just saved without metrics."""
-
-    prometheus: PrometheusSettings
-    kubernetes: KubernetesSettings | None
-    exposure: StatedExposure | None
-    when_read: Callable[[FactSet], None]
-
-
-_of_snapshot = ContextVar[MetricsSource | None]("metrics_source", default=None)
-
-
-@contextmanager
-def completing_snapshot(source: MetricsSource | None) -> Iterator[None]:
-    """Let a preview inside the block add metrics to its snapshot. MkDocs passes no argument on to a plugin."""
-    before = _of_snapshot.set(source)
-    try:
-        yield
-    finally:
-        _of_snapshot.reset(before)
-
-
-def find_snapshot_source() -> MetricsSource | None:
-    """Return the source of an enclosing `completing_snapshot`."""
-    return _of_snapshot.get()
-
-
-@frozen
 class Question:
     """All that a cluster's metrics depend on, apart from the time and the cluster's objects."""
 
@@ -91,7 +59,7 @@ class Question:
         return self.source.url, self.api if self.api and uses_proxy(self.source, self.api) else None
 
 
-class Request:
+class _Request:
     """One reading of one cluster's metrics, in a thread of its own."""
 
     def __init__(self, question: Question, read: _Read) -> None:
@@ -126,7 +94,7 @@ class LateMetrics:
     def __init__(self, read_at: datetime, earlier: LateMetrics | None = None) -> None:
         """Take the time of the reading. It takes over the requests that an `earlier` one still has."""
         self.read_at = read_at
-        self.requests: dict[str, Request] = {}
+        self.requests: dict[str, _Request] = {}
         self.measured: frozenset[str] = earlier.measured if earlier else frozenset()
         """The clusters whose metrics the preview has shown. Their pages keep those until new ones arrive."""
         self._inherited = dict(earlier.requests) if earlier else {}
@@ -152,7 +120,7 @@ class LateMetrics:
                 self.requests[name] = inherited
             else:
                 # The thread gets a copy, since the model keeps its results in the facts.
-                self.requests[name] = Request(question, prepare(replace(facts)))
+                self.requests[name] = _Request(question, prepare(replace(facts)))
         request = self.requests[name]
         if not request.has_arrived:
             return replace(facts, queries=NOT_YET)
@@ -179,10 +147,10 @@ class MetricsThreads:
     """Runs the requests of the facts that a preview shows. A server gets one at a time, as in a build."""
 
     def __init__(self) -> None:
-        self._running: list[Request] = []
+        self._running: list[_Request] = []
         self._is_closed = False
 
-    def poll(self, wanted: Collection[Request]) -> bool:
+    def poll(self, wanted: Collection[_Request]) -> bool:
         """Start and stop threads as needed, and return whether an answer has arrived since the last call."""
         has_news = False
         for request in self._running:

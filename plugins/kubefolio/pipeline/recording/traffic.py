@@ -31,6 +31,12 @@ def keep_traffic(settings: CollectingOptions, facts: FactSet) -> None:
                 write_whole(_locate(settings, facts), msgspec.json.encode(result.traffic))
 
 
+def keep_private_traffic(settings: CollectingOptions, facts: FactSet) -> None:
+    """Save the traffic of a private site that has a history. A public site's traffic goes into that history."""
+    if settings.history and settings.edition == "private":
+        keep_traffic(settings, facts)
+
+
 def _locate(settings: CollectingOptions, cluster: FactSet) -> Path:
     prometheus = settings.sources.prometheus
     site = f"{Path(settings.history).absolute()} {cluster_of(cluster)} {prometheus and prometheus.cluster}"
