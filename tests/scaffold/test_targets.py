@@ -15,6 +15,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.audit import PublicMeasurements
 from kubefolio.pipeline.read import read_example
+from kubefolio.pipeline.reading.late_metrics import NOT_YET
 from kubefolio.scaffold.starter import PROJECT, Answers, build_starter
 from kubefolio.scaffold.targets import propose_results, propose_targets
 from tests.engines.sites import SmallSite
@@ -160,12 +161,15 @@ def test_reliability_has_the_chosen_targets_and_an_older_site_keeps_the_default(
     assert "minutes down" in text or "Missed by" in text
 
 
-def test_the_proposals_need_no_metric_but_the_uptime():
-    """`init` doesn't ask for usage."""
+def test_without_metrics_the_lowest_availability_is_offered_and_the_rest_is_the_same():
+    """`init` doesn't ask Prometheus."""
     facts = read_example()
-    asked = {query.id for objective in CATALOGUE.objectives for query in objective.queries}
-    results = tuple(result for result in facts.queries.known if result.id in asked)
-    with_uptime = replace(facts, queries=replace(facts.queries, value=results))
-    assert "probes.availability.30d" in read_targets(uncomment(propose_targets(CONFIG, with_uptime)))
-    assert propose_targets(CONFIG, with_uptime) == propose_targets(CONFIG, facts)
-    assert propose_results("## Results\n\n", with_uptime) == propose_results("## Results\n\n", facts)
+    pending = replace(facts, queries=NOT_YET)
+    config = propose_targets(CONFIG, pending)
+    assert read_targets(config) == {}
+    changed = set(config.splitlines()) - set(propose_targets(CONFIG, facts).splitlines())
+    assert {line.strip("# -") for line in changed} == {
+        f"{{measure: {name}.availability.30d, target: 99 %}}  # not checked: see the Reliability page"
+        for name in ("api", "probes")
+    }
+    assert propose_results("## Results\n\n", pending) == propose_results("## Results\n\n", facts)

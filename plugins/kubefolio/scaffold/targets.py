@@ -41,13 +41,15 @@ def propose_targets(config: str, facts: FactSet) -> str:
     met = {target.measure: target.target for target in _list_met(measured)}
     lines = ["# targets:"]
     for measure, targets in _CANDIDATES.items():
+        target = met.get(measure, targets[0])
         remark = "  # met today" if measure in met else ""
         value = measured[measure.partition("/")[0]].value
         if value == PENDING:
-            remark = "  # compare with the Reliability page"
+            target = targets[-1]  # the likeliest to be met
+            remark = "  # not checked: see the Reliability page"
         elif isinstance(value, Missing):
             remark = "  # not measured yet: see kubefolio doctor"
-        lines.append(f"#   - {{measure: {measure}, target: {met.get(measure, targets[0])}}}{remark}")
+        lines.append(f"#   - {{measure: {measure}, target: {target}}}{remark}")
     return _LIST.sub(lambda listed: "".join(f"{listed[1]}{line}\n" for line in lines), config, count=1)
 
 
