@@ -74,6 +74,12 @@ class _Request:
         self.stopped = Event()
         self.thread = Thread(target=copy_context().run, args=(self._run, read), daemon=True)
 
+    @property
+    def is_spent(self) -> bool:
+        """Return whether the next reading has to ask again: a live cluster's answer was shown, or asking raised."""
+        has_raised = self.answer.done() and self.answer.exception() is not None
+        return has_raised or (self.is_shown and not self.question.is_final)
+
     def _run(self, read: _Read) -> None:
         gc.collect()  # the answers can use the memory that the first build has left behind
         try:
@@ -116,7 +122,7 @@ class LateMetrics:
         """Return a cluster's facts with its metrics, or with pending ones. `prepare` returns what a thread calls."""
         if name not in self.requests:
             inherited = self._inherited.get(name)
-            if inherited and inherited.question == question:
+            if inherited and inherited.question == question and not inherited.is_spent:
                 self.requests[name] = inherited
             else:
                 # The thread gets a copy, since the model keeps its results in the facts.
@@ -140,7 +146,7 @@ class LateMetrics:
         if all(request.is_shown for request in self.requests.values()):
             self._held = {}
             self._taken = set()
-            self.requests = {name: request for name, request in self.requests.items() if request.question.is_final}
+            self.requests = {name: request for name, request in self.requests.items() if not request.is_spent}
 
 
 class MetricsThreads:
