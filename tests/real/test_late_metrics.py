@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 from collections import Counter
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -37,6 +37,17 @@ AGAIN = "Prometheus is being read again"
 AVAILABILITY = "api.availability.30d"
 HOME = f"# Home\n\nIt was [always up](claim:up): [so much](measure:{AVAILABILITY}).\n"
 CLAIMS = {"claims": [{"id": "up", "says": "It was always up", "measure": AVAILABILITY, "expect": ">= 99 %"}]}
+NODE = "quillon-7"
+"""A former node, whose private name only a metric has."""
+MEASURES = """
+measures:
+  - id: guests.total
+    title: Guests
+    definition: Those in all rooms.
+    unit: count
+    query: sum(guests)
+    chart: {query: sum by (node) (guests), by: [node], over: 1d, step: 1h}
+"""
 PING = "vector(1)"
 """Each reading begins with it."""
 
@@ -57,7 +68,9 @@ class Gated:
 @pytest.fixture(scope="module")
 def store(tmp_path_factory):
     now = int(time.time())
-    samples = "".join(f'up{{job="apiserver"}} 1 {at}\n' for at in range(now - 2 * 86400, now + 1800, 60)) + "# EOF\n"
+    times = range(now - 2 * 86400, now + 1800, 60)
+    series = ('up{job="apiserver"}', f'guests{{node="{NODE}"}}')
+    samples = "".join(f"{name} 1 {at}\n" for name in series for at in times) + "# EOF\n"
     with skip_or_fail_without_server(), running_prometheus(tmp_path_factory.mktemp("store"), samples) as server:
         yield server
 
@@ -138,7 +151,7 @@ def without_times(text):
 def test_init_asks_prometheus_nothing_and_says_nothing_false(site, gated):
     assert not gated.faults.requests
     (line,) = [line for line in (site / "mkdocs.yml").read_text().splitlines() if AVAILABILITY in line]
-    assert line.endswith("# compare with the Reliability page")
+    assert line.endswith("99 %}  # not checked: see the Reliability page")
 
 
 @pytest.mark.parametrize(
@@ -271,8 +284,98 @@ def test_one_cluster_gains_its_metrics_while_another_waits(tmp_path, cluster, ba
     assert (count_cluster_readings(cluster), attic.count_readings(), cellar.count_readings()) == (1, 1, 1)
 
 
-@pytest.mark.parametrize("flag", ["--no-livereload", pytest.param("--dirty", marks=pytest.mark.nightly)])
-def test_a_preview_that_would_not_update_waits(site, gated, flag):
+@pytest.mark.parametrize("engine", ["mkdocs", "zensical"])
+def test_macros_and_links_that_need_metrics_are_no_mistakes(site, gated, engine):
+    pages = {
+        "sum": '{{ facts.applications | sum(attribute="memory_bytes") }}',
+        "loop": "{% for query in facts.queries %}{{ query.id }} {% endfor %}\n\n## Later",
+        "field": "{{ (facts.queries | first).id }}",
+    }
+    for name, text in pages.items():
+        (site / f"docs/{name}.md").write_text(f"# The {name}\n\n{text}\n")
+    (site / "docs/link.md").write_text("# Link\n\n[Later](loop.md#later)\n")
+    (site / "docs/typo.md").write_text("# Typo\n\n{{ facts.nodez }}\n")
+    edit(site, "\nplugins:", "\nvalidation: {anchors: warn}\nplugins:")
+    with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
+        for name in pages:
+            preview.wait_for("<p>Prometheus is still being read.</p>", f"{name}/")
+            assert f"The {name}" in preview.read(f"{name}/").partition("<h1")[2].partition("</h1>")[0]
+        preview.wait_for_message("docs/typo.md")
+        preview.wait_until(gated.count_readings)
+        assert not re.search(r"(sum|loop|field)\.md", preview.log.read_text())
+
+        gated.gate.set()
+        preview.wait_for("alerts", "loop/")
+        preview.wait_for_message("no source measures its pods")  # this cluster has none
+        assert "link.md" not in preview.log.read_text()
+
+
+@pytest.mark.parametrize("engine", [pytest.param("mkdocs", marks=pytest.mark.nightly), "zensical"])
+def test_metrics_that_arrive_during_a_mistake_are_shown_once_it_is_mended(site, gated, engine):
+    edit(site, "  # Always last", "  - kubefolio/languages: {also: [es]}\n  # Always last")
+    (site / "mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
+    with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
+        preview.wait_until(gated.count_readings)
+        (site / "claims.yml").write_text("claims: [")
+        preview.wait_for_message("claims.yml")
+        gated.gate.set()
+        preview.wait_for_message(WAS_READ)
+        # Each engine says that the build with the metrics has stopped, too.
+        preview.wait_until(lambda: re.search("claims.yml|stopped", preview.log.read_text().partition(WAS_READ)[2]))
+        (site / "claims.yml").write_text(yaml.safe_dump(CLAIMS))
+        for path in ("up/", "es/up/"):
+            preview.wait_until(lambda path=path: has_metrics(preview.read(path)))
+    assert gated.count_readings() == 1
+
+
+def test_what_may_match_a_metric_is_only_called_unused_once_they_are_read(site, gated):
+    exempt = {"file": "index.html", "kind": "email", "value": "me@example.org", "reason": "my address"}
+    edit(site, "- kubefolio/gate", f"- kubefolio/gate: {json.dumps({'exempt': [exempt]})}")
+    (site / "public.yml").write_text("names: {hide: [nowhere]}\n")
+    warnings = ("no longer needed", "names.hide matches no application")
+    with serve(site, "kubefolio", "serve", "--public") as preview:
+        preview.wait_until(gated.count_readings)
+        assert not [warning for warning in warnings if warning in " ".join(preview.log.read_text().split())]
+        gated.gate.set()
+        for warning in warnings:
+            preview.wait_for_message(warning)
+
+
+def test_the_scan_knows_the_names_of_earlier_metrics_during_a_preview_and_after_it(site, gated):
+    (site / "measures.yml").write_text(MEASURES)
+    add_option(site, "measures: measures.yml")
+    (site / "docs/room.md").write_text(f"# Room\n\nIt ran on {NODE} once.\n")
+    with serve(site, "kubefolio", "serve", "--public") as preview:
+        assert "docs/room.md" not in preview.log.read_text()
+        gated.gate.set()
+        preview.wait_for_message(WAS_READ)
+        preview.wait_for_message("Updated")
+        assert "docs/room.md" in preview.log.read_text()
+
+    gated.gate.clear()
+    with serve(site, "kubefolio", "serve", "--public") as preview:
+        assert ON_THE_PAGE in preview.read("reliability/")
+        assert "docs/room.md" in preview.log.read_text()
+
+    gated.faults.clear()
+    gated.faults.set("", status(404))
+    build = subprocess.run(
+        [sys.executable, "-m", "mkdocs", "build"], cwd=site, capture_output=True, text=True, check=False
+    )
+    assert "docs/room.md" in build.stderr
+    assert "still being read" not in build.stderr
+
+
+def test_a_dirty_preview_gives_the_metrics_to_pages_that_were_not_saved(site, gated):
+    with serve(site, "mkdocs", "serve", "--dirty") as preview:
+        assert ON_THE_PAGE in preview.read("up/")
+        gated.gate.set()
+        for path in ("up/", "reliability/"):
+            preview.wait_until(lambda path=path: has_metrics(preview.read(path)))
+
+
+@pytest.mark.parametrize("flag", ["--no-livereload", pytest.param("--clean", marks=pytest.mark.nightly)])
+def test_a_preview_that_never_updates_or_is_a_plain_build_waits(site, gated, flag):
     gated.gate.set()
     with serve(site, "mkdocs", "serve", flag) as preview:
         assert "100%" in preview.read("reliability/")
@@ -280,14 +383,17 @@ def test_a_preview_that_would_not_update_waits(site, gated, flag):
 
 
 @contextmanager
-def trying(folder, *arguments):
+def trying(folder, *arguments, terminal=None):
     """Run `try` with a temporary folder of its own, and yield the process with its preview."""
     port = free_port()
     log = folder / "log"
     (folder / "tmp").mkdir()
     command = [sys.executable, "-m", "kubefolio", "try", "-", f"--port={port}", *arguments]
     environment = {**os.environ, "TMPDIR": str(folder / "tmp")}
-    with log.open("w") as out, subprocess.Popen(command, env=environment, stdout=out, stderr=out) as child:
+    with (
+        log.open("w") as out,
+        subprocess.Popen(command, env=environment, stdin=terminal, stdout=out, stderr=terminal or out) as child,
+    ):
         try:
             yield child, Preview(folder, f"http://127.0.0.1:{port}/", log, -1)
         finally:
@@ -308,6 +414,29 @@ def test_try_reads_a_named_prometheus_once(tmp_path, cluster, gated):
         assert "100%" in preview.read("reliability/")
         assert preview.log.read_text().count(WAS_READ) == 1
     assert (count_cluster_readings(cluster), gated.count_readings()) == (1, 1)
+
+
+@pytest.mark.usefixtures("cluster")
+def test_try_repeats_its_open_question_below_the_news(tmp_path, apiserver, gated):
+    apiserver.kubectl("create", "service", "nodeport", "larder", "--tcp=80")
+    screen, terminal = os.openpty()
+    os.set_blocking(screen, False)
+    shown = bytearray()
+
+    def is_asking_after(text):
+        with suppress(BlockingIOError):
+            shown.extend(os.read(screen, 2**16))
+        return re.search(rf"{text}.*\n  Internet +$", shown.decode(errors="replace"), re.DOTALL)
+
+    try:
+        with trying(tmp_path, f"--prometheus={gated.url}", terminal=terminal) as (_, preview):
+            preview.wait_until(lambda: is_asking_after(BEING_READ[:20]))
+            gated.gate.set()
+            preview.wait_until(lambda: is_asking_after(WAS_READ))
+    finally:
+        os.close(screen)
+        os.close(terminal)
+        apiserver.kubectl("delete", "service", "larder")
 
 
 @pytest.mark.parametrize("engine", ["mkdocs", "zensical"])

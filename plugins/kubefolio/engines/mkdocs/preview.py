@@ -73,6 +73,7 @@ class PreviewBuilder:
         self._last_good = Path(self._spare.name, "site")
         self._shown = self._read_inputs()
         """What the served site was made from."""
+        self._shows_pending_metrics = content.edition.has_pending_metrics
         self._told_reasons: set[str] = set()
         self._boxes = MistakeBoxes(server)
         self._boxes.take_build(self._log.list_records(), list_built())
@@ -169,6 +170,8 @@ class PreviewBuilder:
 
     def _build_all(self) -> None:
         """Build the whole site. If that stops, put the last good one back, and have its pages say why."""
+        if self._shows_pending_metrics:  # `--dirty` would keep the pages that nobody has saved
+            clean_directory(str(self._site))
         try:
             with self._log.rebuilding():
                 self._build()
@@ -183,6 +186,7 @@ class PreviewBuilder:
             clean_directory(str(self._site))
             shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)
         else:
+            self._shows_pending_metrics = self._content.edition.has_pending_metrics
             self._boxes.take_build(self._log.list_records(), self._list_built())
 
     def _build_in_background(self) -> None:

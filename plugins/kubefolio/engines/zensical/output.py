@@ -15,9 +15,14 @@ OUTPUTS = (1, 2)
 """The descriptors of standard output and standard error."""
 
 
-def list_broken_links(printed: str, docs: Path) -> Iterator[str]:
-    """Yield page, link and reason of each warning. Its line isn't the owner's: we add front matter."""
+def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) -> Iterator[str]:
+    """Yield page, link and reason of each warning. Its line isn't the owner's: we add front matter.
+
+    Anchors can't be judged while metrics are pending, since their charts bring some.
+    """
     for text, file, line_number, column in WARNING.findall(printed):
+        if text.startswith("anchor") and not with_anchors:
+            continue
         lines = (docs / file).read_text("utf-8").splitlines()
         line = "".join(lines[int(line_number) - 1 : int(line_number)])
         # Zensical counts in the text that macros have rendered, so the place may have something else.

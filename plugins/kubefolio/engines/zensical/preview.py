@@ -55,13 +55,13 @@ class MistakeLog(logging.Handler):
         else:
             self._waiting.append((record.levelno, text))
 
-    def tell(self, prose: Prose) -> None:
+    def tell(self, prose: Prose, *, with_anchors: bool = True) -> None:
         """Pass on what's new, each mistake once for each time that the pages are written."""
         if prose is not self._prose:
             self._prose = prose
             self._told = set()
         mistakes = [self._waiting.pop(0) for _ in range(len(self._waiting))]
-        mistakes += ((logging.WARNING, text) for text in self._read_printed())
+        mistakes += ((logging.WARNING, text) for text in self._read_printed(with_anchors=with_anchors))
         is_settled = self._warnings == prose.warnings  # else a count would be told again as it grows
         self._warnings = list(prose.warnings)
         folded = fold_alike(list(judge_pages(self._warnings))) if is_settled else []
@@ -72,7 +72,7 @@ class MistakeLog(logging.Handler):
                 self._told.add(text)
                 self._on_log(level, text)
 
-    def _read_printed(self) -> Iterator[str]:
+    def _read_printed(self, *, with_anchors: bool) -> Iterator[str]:
         """Yield the broken links and whatever else Zensical has objected to, once it has stopped printing."""
         if more := self._printed.read():
             self._unread += more
@@ -80,7 +80,7 @@ class MistakeLog(logging.Handler):
         printed = COLOUR.sub("", self._unread)
         self._unread = ""
         with suppress(OSError, IndexError):  # the page has changed again
-            yield from list_broken_links(printed, self._docs)
+            yield from list_broken_links(printed, self._docs, with_anchors=with_anchors)
         yield from filterfalse(_ROUTINE.match, printed.splitlines())
 
 

@@ -83,6 +83,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
         content.check_pages()
         times = _read_times(file.parent, shown.docs)
         macros = watch_macros(shown)
+        has_unshown_metrics = False
         server = Thread(target=command.run, args=(content, project, "serve", "--dev-addr", address), daemon=True)
         if listener:
             listener.close()  # Zensical can't take over a socket
@@ -93,7 +94,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                 on_log(logging.INFO, f"Serving on http://{address}/")
             while server.is_alive():
                 time.sleep(_POLL_S)
-                mistakes.tell(shown.content.prose)
+                mistakes.tell(shown.content.prose, with_anchors=not shown.content.edition.has_pending_metrics)
                 if macros.have_changed():
                     on_log(logging.WARNING, "Zensical keeps the macros' old files. To update them, serve again")
                 before = times
@@ -104,7 +105,10 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     known = () if was_saved else shown.content.log.reported  # metrics repeat no warning
                     if key.was_pressed():
                         shown.content.kept.expire()
-                    shown = _write_again(file, project, shown, on_log, with_translations=has_metrics)
+                    has_unshown_metrics |= has_metrics
+                    written = _write_again(file, project, shown, on_log, with_translations=has_unshown_metrics)
+                    has_unshown_metrics &= written is shown  # a mistake has kept them from the pages
+                    shown = written
             raise PublishError("Zensical has stopped")
         key.close()
         command.silence()

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Callable
 from functools import wraps
 from typing import Any
 
-from jinja2 import Environment, Template, Undefined, nodes
+from jinja2 import Environment, Template, Undefined, UndefinedError, nodes
 from jinja2.compiler import CodeGenerator, Frame, operators
 from jinja2.ext import Extension
 from jinja2.filters import FILTERS, make_attrgetter
@@ -15,14 +16,15 @@ from jinja2.runtime import Context
 from jinja2.tests import TESTS
 
 from kubefolio.core.errors import PageError
-from kubefolio.core.language import ENGLISH, use_language
-from kubefolio.facts.base import UNREAD
+from kubefolio.core.language import ENGLISH, tr_known, use_language
+from kubefolio.facts.base import PENDING, UNREAD
 from kubefolio.rendering.components.masking import HIDDEN_TAG, MaskedText, adopt, mask, unmask
 from kubefolio.rendering.components.prose import BUILT_IN, Flag, Printed, Unread, as_data
 
 LANGUAGE_VARIABLE = "kubefolio_language"
 WITHHELD_VARIABLE = "kubefolio_is_withheld"
 """A function that says whether this edition leaves out the private file at a path in docs/."""
+_HEADING = re.compile(r"\s*# .*\n")
 _Function = Callable[..., Any]
 _MAY_JOIN_TEXT = (nodes.Concat, nodes.Mod, nodes.Filter, nodes.Call, nodes.Name, nodes.Getattr, nodes.Getitem)
 
@@ -49,9 +51,18 @@ class _Generator(CodeGenerator):
 
 class _Template(Template):
     def render(self, *args: object, **kwargs: object) -> str:
-        """Render a page, with facts in the site's language."""
+        """Render a page, with facts in the site's language. If it needs pending metrics, it only says so."""
+        parts: list[str] = []
         with use_language(str(kwargs.get(LANGUAGE_VARIABLE, ENGLISH))):
-            return super().render(*args, **kwargs)
+            try:
+                for part in self.generate(*args, **kwargs):
+                    parts.append(part)  # noqa: PERF402  # an error leaves the parts before it
+            except (PageError, UndefinedError) as error:
+                if PENDING.missing not in str(error):  # of a missing field, Jinja only passes on the text
+                    raise
+                heading = _HEADING.match("".join(parts))
+                return f"{heading[0] if heading else ''}{tr_known(PENDING.missing)}."
+        return "".join(parts)
 
     def new_context(self, *args: Any, **kwargs: Any) -> Context:  # noqa: ANN401  # Jinja's
         """Refuse to include a private file. A path that a macro works out is only known now."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kubefolio.core.language import mark, tr, tr_known, trn
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
 from kubefolio.model.applications import Application
@@ -149,5 +149,5 @@ def count_restarts(world: World, application: Application) -> int | Missing:
     restarts = world.restarts.get(application)
     _cpu, _memory, charted = world.usage[application]
     if not restarts or isinstance(charted.points, Missing) or (restarts.is_partial and restarts.is_of_current_pods):
-        return NO_SERIES
+        return PENDING if world.facts.queries.origin.is_pending else NO_SERIES
     return restarts.number

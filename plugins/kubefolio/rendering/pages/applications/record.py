@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import msgspec
 
 from kubefolio.core.language import mark
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.image import COMMIT, Image, parse_image
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import name_class
@@ -89,6 +89,7 @@ def find_record(world: World, application: Application) -> Record:
 def _build_record(world: World, application: Application) -> Record:
     condition = world.conditions[application]
     usage = world.current_usage.get(application)
+    unmeasured = PENDING if world.facts.queries.origin.is_pending else _NOT_MEASURED
     record = Record(
         name=application.name,
         namespace=application.namespace,
@@ -106,8 +107,8 @@ def _build_record(world: World, application: Application) -> Record:
         environments=application.environments,
         team=application.team,
         nodes=tuple(list_node_names(application)),
-        cpu_cores=usage.cpu_cores if usage and usage.cpu_cores is not None else _NOT_MEASURED,
-        memory_bytes=round(usage.memory_bytes) if usage else _NOT_MEASURED,
+        cpu_cores=usage.cpu_cores if usage and usage.cpu_cores is not None else unmeasured,
+        memory_bytes=round(usage.memory_bytes) if usage else unmeasured,
         usage_source=usage.source if usage else "",
         is_usage_partial=bool(usage and usage.is_partial),
         restarts=count_restarts(world, application),
