@@ -192,6 +192,31 @@ def test_a_claim_works_from_a_public_snapshot_that_has_only_its_counts(file, tmp
 
 
 @pytest.mark.slow
+def test_a_kind_in_a_private_domain_is_only_saved_once_that_domain_is_accepted(tmp_path):
+    databases = build_machines("True", name="xdatabases.platform.zzsmith.example")
+    site = open_site(tmp_path / "site", databases, private_values=["zzsmith.example"])
+    site.write("docs/index.md", f"# Home\n\nI run [9](measure:kinds.{databases.name}.total) databases.\n")
+    output = site.succeed("snapshot", "--from", str(tmp_path / "facts.json"))
+    assert "has a private name in it" in " ".join(output.split())
+    assert "zzsmith" not in output + site.read("snapshot.json") + site.read("history.jsonl")
+    site.write("public.yml", "text: [zzsmith.example]\n")
+    site.succeed("snapshot", "--from", str(tmp_path / "facts.json"))
+    assert databases.name in site.read("snapshot.json")
+
+
+@pytest.mark.slow
+def test_a_page_that_shows_a_count_which_the_snapshot_lacks_gets_advice(tmp_path):
+    site = open_site(tmp_path / "site", VMS, snapshot="snapshot.json")
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- macros\n"))
+    site.write("docs/index.md", "# Home\n")
+    site.succeed("snapshot", "--from", str(tmp_path / "facts.json"))
+    site.write("docs/index.md", f'# Home\n\nI run {{{{ measure("kinds." ~ "{MACHINES}.total") }}}} machines.\n')
+    files, output = build(site)
+    assert "I run not measured machines" in read_text(files["index.html"])
+    assert f"docs/index.md: the snapshot lacks {TOTAL}" in " ".join(output.split())
+
+
+@pytest.mark.slow
 def test_a_block_for_a_kind_that_is_not_named_says_where_to_add_it(tmp_path):
     site = open_site(tmp_path / "site", VMS)
     site.write("docs/index.md", '# Home\n\n{{ portfolio("topics.queues.example") }}\n')

@@ -1,6 +1,7 @@
 """The two measures of a named kind, and what claims make of them."""
 
 from dataclasses import replace
+from itertools import combinations_with_replacement
 
 import pytest
 from msgspec import structs
@@ -12,6 +13,7 @@ from kubefolio.facts.named_kinds import Counts
 from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, measure_on_demand
 from kubefolio.measures.fleet import measure_fleet
+from kubefolio.pipeline.kind_counts import keep_counts
 from tests.scenarios.named_kinds import MACHINES, READY, TOTAL, add_kinds, build_machines
 
 BOTH = f"{READY}/{TOTAL}"
@@ -46,6 +48,32 @@ def test_an_object_without_the_condition_is_neither_ready_nor_unready(readiness,
     assert measured[READY].text == text
     assert judge(measured, BOTH, "all").outcome == of_all
     assert judge(measured, READY, ">= 2").outcome == of_two
+
+
+def keep_only(used, *kinds):
+    return keep_counts(add_kinds(*kinds), used).named_kinds
+
+
+def test_saving_the_ready_ones_tells_no_more_than_their_measure():
+    saved_by_measure = {}
+    for size in range(5):
+        for readiness in combinations_with_replacement(("True", "False", ""), size):
+            machines = build_machines(*readiness)
+            whole = measure(machines)[READY]
+            (saved,) = keep_only([READY], machines)
+            reduced = measure(saved)
+            shown = (whole.value, whole.bounds, whole.note)
+            assert (reduced[READY].value, reduced[READY].bounds, reduced[READY].note) == shown
+            assert isinstance(reduced[TOTAL].value, Missing)
+            assert saved_by_measure.setdefault(shown, saved.counts) == saved.counts
+
+
+@pytest.mark.parametrize(("first", "later"), [(READY, TOTAL), (TOTAL, READY)])
+@pytest.mark.parametrize("keeps_first", [True, False])
+def test_a_count_that_was_left_out_does_not_come_back_from_the_other_one(first, later, keeps_first):
+    saved = keep_only([first], build_machines("True", "False", "False"))
+    again = keep_only([first, later] if keeps_first else [later], *saved)
+    assert isinstance(measure(*again)[later].value, Missing)
 
 
 def test_the_counts_include_the_objects_without_a_row():

@@ -77,8 +77,8 @@ class NamedKind(msgspec.Struct, frozen=True, omit_defaults=True):
 
     Public facts have none, and no name in them is collected for aliases or for the review.
     """
-    has_only_total: Public[bool] = False
-    """Set in a public snapshot if the site doesn't use the number of ready objects. An unused kind isn't in it."""
+    left_out: Public[Literal["", "total", "ready"]] = ""
+    """In a public snapshot, the measure that the site doesn't use. `counts` then only gives the other one."""
 
 
 def lose_kinds(entries: Iterable[str], reason: Missing, origin: Origin) -> tuple[NamedKind, ...]:

@@ -12,10 +12,10 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import is_full_name
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.named_kinds import NamedKind
-from kubefolio.measures.base import Bounds, Measure, Value, Windowed
+from kubefolio.measures.base import Bounds, Measure, Measurement, Value, Windowed
 
 _PREFIX = "kinds."
-_NOT_SAVED = Missing("the snapshot was saved before the site used this count", "not-recorded")
+_NOT_SAVED = Missing("the snapshot was saved without this count", "not-recorded")
 _NO_CONDITION = Missing("none of its objects has a Ready condition", "not-reported")
 _NOT_IN_GIT = Missing("Git doesn't say what's ready", "undecidable")
 
@@ -57,12 +57,14 @@ def build_measures(name: str, facts: FactSet) -> tuple[Measure, Measure]:
 
 
 def _count_objects(kind: NamedKind | None, _facts: FactSet) -> Value:
-    return kind.counts.known[0].objects if kind else _NOT_SAVED
+    if kind is None or kind.left_out == "total":
+        return _NOT_SAVED
+    return kind.counts.known[0].objects
 
 
 def _count_ready(kind: NamedKind | None, _facts: FactSet) -> Value | Windowed:
     """Return how many objects are ready. One without the condition may be, so it only widens the bounds."""
-    if kind is None or kind.has_only_total:
+    if kind is None or kind.left_out == "ready":
         return _NOT_SAVED
     (counts,) = kind.counts.known
     if kind.counts.origin.source == "gitops":
@@ -78,6 +80,16 @@ def _count_ready(kind: NamedKind | None, _facts: FactSet) -> Value | Windowed:
         silent,
     )
     return Windowed(counts.ready, None, note, Bounds(counts.ready, counts.ready + silent), form="least")
+
+
+def describe_unsaved_count(taken: Measurement) -> str:
+    """Return what to do if a page shows a count that the public snapshot lacks; else nothing."""
+    if taken.value != _NOT_SAVED:
+        return ""
+    return (
+        f"the snapshot lacks {taken.measure.id}. It only gets a count whose whole name is written in a public page, "
+        "a claim, a target or a badge. If this one is, save it again: kubefolio snapshot"
+    )
 
 
 def explain_unknown_count(name: str, measured: Collection[str]) -> str:

@@ -14,7 +14,7 @@ import msgspec
 from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Origin
 from kubefolio.facts.editions import Mark
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, without_named_kinds
 from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.promql_text import STRING, strip_comments
 from kubefolio.facts.series import API_SERVERS, NEITHER_BOOT_NOR_VOLUME, NOT_BOOT
@@ -24,7 +24,6 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.hosts import LISTS, SHARED_SUFFIX, Publisher, image_host, plain, url_host
 from kubefolio.privacy.matcher import Matcher, build_matcher
-from kubefolio.privacy.named_kinds import without_named_kinds
 from kubefolio.privacy.patterns import is_private_address
 from kubefolio.privacy.transform import Step
 

@@ -30,6 +30,7 @@ from kubefolio.core.language import use_language
 from kubefolio.core.owner_file import suggest
 from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
+from kubefolio.measures.named_kinds import describe_unsaved_count
 from kubefolio.measures.part_and_total import explain_unknown_in_page
 from kubefolio.rendering.components.diagnosis import hide_diagnosis, word_for_visitors
 from kubefolio.rendering.components.encode import encode
@@ -99,9 +100,13 @@ class Prose:
     """Paths of the pages that the public site leaves out."""
     without_data: frozenset[str] = frozenset()
     """Paths of the pages whose only cluster data is in claims and measures, if they have any."""
+    has_snapshot: bool = False
+    """Whether the facts of any cluster are from a snapshot."""
 
     def link_measure(self, taken: Measurement, page: str) -> str:
         """Return a value as a link to its evidence."""
+        if self.has_snapshot and (advice := describe_unsaved_count(taken)):
+            self.advice.append(advice)
         return self.adapt(render_measure(taken if self.is_private else hide_diagnosis(taken), page), page)
 
     def _word(self, verdict: Verdict) -> Verdict:

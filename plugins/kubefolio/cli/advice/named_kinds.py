@@ -27,7 +27,8 @@ def examine_named(facts: FactSet, warnings: Iterable[str], area: str) -> Iterato
             continue
         for counts in seen(kind.counts):
             at_least = "at least " if kind.counts.origin.partial else ""
+            total = f", {at_least}{count(counts.objects, 'object')}" if kind.left_out != "total" else ""
             ready = f", {counts.ready} ready" if counts.with_condition else ""
-            yield Finding("ok", f"{kind.name}, {at_least}{count(counts.objects, 'object')}{ready}", area)
+            yield Finding("ok", f"{kind.name}{total}{ready}", area)
     for text in texts:
         yield Finding("error" if text in failures else "warning", text, area)
