@@ -67,7 +67,7 @@ def test_the_line_keeps_the_named_kinds_and_each_has_one_finding():
     said = doctor()[1]
     assert "No CRD" not in said
     assert said.count("Topic isn't the full name") == said.count("owls (zoo.example.org)") == 1
-    assert paste(said) == f"kinds: [Topic, owls.zoo.example.org, {MICE}]"
+    assert paste(said) == f"kinds: [owls.zoo.example.org, {MICE}]"
     assert f"{MICE}, 1 object\n" in doctor()[1]
 
 

@@ -57,7 +57,8 @@ def suggest_kinds(facts: FactSet, settings: Settings, area: str) -> Iterator[Fin
     if unsure := [kind for group, kind in chosen if (group, kind) in guessed]:
         which = "these" if len(unsure) == len(chosen) else shorten(unsure, _MAX_KINDS)
         lines.append(f"No CRD was found for {which}, so compare the plurals with: kubectl get crds")
-    option = ", ".join([*settings.kinds, *(names[kind] for kind in chosen)])
+    kept = filter(is_full_name, settings.kinds)  # a short name reads nothing, and has got a warning
+    option = ", ".join([*kept, *(names[kind] for kind in chosen)])
     cluster = next(iter(settings.cluster_names), "")
     lines.append(f"To list and count them, put this line {place_line(f'kinds: [{option}]', cluster)}")
     yield Finding("skipped", "\n".join(lines), area)
