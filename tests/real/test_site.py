@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import html
 import json
 import re
 import time
@@ -14,6 +15,7 @@ import pytest
 import urllib3
 from playwright.sync_api import expect
 
+from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.scripts import policy
 from tests.real.servers.chromium import Browser, settle
 from tests.real.servers.nginx import Nginx
@@ -147,6 +149,15 @@ def test_no_source_map_and_no_snapshot_is_published(site: Path) -> None:
     published = {file.name for file in site.rglob("*") if file.is_file()}
     assert {name for name in published if name.endswith(".map")} == set()
     assert "snapshot.json" not in published
+
+
+def test_no_row_of_the_demos_named_kind_is_published(site: Path) -> None:
+    (kind,) = read_example().named_kinds
+    private_words = [kind.name, *(row.name for row in kind.rows)]
+    assert "disallow-latest-tag" in private_words
+    for file in filter(Path.is_file, site.rglob("*")):
+        text = html.unescape(file.read_text("latin-1"))
+        assert not any(word in text for word in private_words), file
 
 
 def test_pages_can_be_read_without_javascript(site: Path) -> None:
