@@ -131,6 +131,16 @@ def test_several_clusters_add_up_and_say_which_count(edition):
 
 
 @pytest.mark.parametrize("edition", ["private", "public"])
+def test_what_git_declares_only_adds_up_with_what_git_declares(edition):
+    declared = measure(build_machines("", origin={"source": "gitops"}), edition=edition)
+    running = measure(build_machines("True", "True"), edition=edition)
+    assert measure_fleet({"edge": declared, "shed": declared})[TOTAL].value == 2
+    mixed = measure_fleet({"edge": declared, "home": running})[TOTAL]
+    assert (mixed.text, mixed.note) == ("not measured", "at least 2, without edge")
+    assert "Git" not in mixed.measure.title
+
+
+@pytest.mark.parametrize("edition", ["private", "public"])
 @pytest.mark.parametrize(
     ("name", "expect", "advice"),
     [

@@ -8,6 +8,7 @@ from math import isfinite
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.language import Message, tr
 from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import NO_CLUSTER
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import MEASURES
 from kubefolio.measures.applications import Measurements
@@ -57,7 +58,7 @@ def _sum_kind(clusters: Mapping[str, Taken], id_: str) -> Measurement | None:
     parts = {name: taken[id_] for name, taken in clusters.items() if id_ in taken}
     if not parts or any(part.measure.is_owners for part in parts.values()):
         return None
-    total = _sum(parts)
+    total = _sum(_without_declared(parts))
     if isinstance(total.value, Missing):
         return total
     if total.bounds:
@@ -65,6 +66,15 @@ def _sum_kind(clusters: Mapping[str, Taken], id_: str) -> Measurement | None:
     if len(parts) < len(clusters):
         total = replace(total, note="", scope=tr("in {clusters}", clusters=", ".join(parts)))
     return total
+
+
+def _without_declared(parts: Mapping[str, Measurement]) -> Mapping[str, Measurement]:
+    """Return the parts with the running clusters first. What Git declares for the others can't be added to those."""
+    declared = [name for name, part in parts.items() if any(origin.source == "gitops" for origin in part.origins)]
+    running = {name: part for name, part in parts.items() if name not in declared}
+    if not running:
+        return parts
+    return running | {name: replace(parts[name], value=NO_CLUSTER) for name in declared}
 
 
 def _named(cluster: str, measurement: Measurement) -> Measurement:
