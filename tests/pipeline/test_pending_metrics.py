@@ -47,8 +47,11 @@ def test_a_field_that_macros_get_later_says_that_it_is_pending():
     assert {early[key] for key in later} == {PENDING}
 
 
-def test_earlier_metrics_are_in_doubt_but_no_outage():
-    facts = read_again(read_example())
+@pytest.mark.parametrize("stood_in", [False, True])
+def test_earlier_metrics_are_in_doubt_but_no_outage(stood_in):
+    facts = read_example()
+    earlier = replace(facts.queries, origin=replace(facts.queries.origin, from_snapshot=stood_in))
+    facts = read_again(replace(facts, queries=earlier))
     assert measure_all(facts)["probes.availability.30d"].doubt == PENDING.missing
     assert not list_problems(facts)
     assert not find_stand_ins(facts)
