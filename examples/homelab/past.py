@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
+from kubefolio.facts.factset import without_named_kinds
 from kubefolio.facts.past.history import State, Values, add_state
 from kubefolio.facts.past.history_file import encode_lines
 from kubefolio.measures import CATALOGUE
@@ -19,7 +20,6 @@ from kubefolio.model.zones import locate
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import EVERYTHING
-from kubefolio.privacy.named_kinds import without_named_kinds
 from kubefolio.privacy.traffic import withhold_traffic
 
 HISTORY = Path(__file__).parent / "history.jsonl"
