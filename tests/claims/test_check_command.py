@@ -72,6 +72,10 @@ def test_claims_that_are_unverified_for_one_reason_are_counted(folder: Path) -> 
     assert check(claims, *source, "-o", "json").stdout.count("Not verified") == 3
 
 
+def test_claims_get_no_tick_if_none_passed() -> None:
+    assert "  - Claims  0 passed, 1 without a verdict" in check(UNMEASURED).stdout.splitlines()
+
+
 def test_text_output_has_passed_count_and_next_steps() -> None:
     lines = check(FAILS + UNMEASURED + WARNS + HOLDS + STATED).stdout.splitlines()
     assert lines == [

@@ -227,7 +227,8 @@ def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
     passed = sum(judged.outcome == "holds" for judged in verdicts)
     undecided = sum(judged.outcome in ("cannot-tell", "stated") for judged in verdicts)
     if passed or undecided:
-        yield Finding("ok", f"{passed} passed" + (f", {undecided} without a verdict" if undecided else ""), "Claims")
+        text = f"{passed} passed" + (f", {undecided} without a verdict" if undecided else "")
+        yield Finding("ok" if passed else "skipped", text, "Claims")
 
 
 def _count_met(verdicts: Collection[Verdict], topic: str) -> Iterator[Finding]:
