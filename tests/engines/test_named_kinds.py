@@ -192,16 +192,17 @@ def test_a_claim_works_from_a_public_snapshot_that_has_only_its_counts(file, tmp
 
 
 @pytest.mark.slow
-def test_a_kind_in_a_private_domain_is_only_saved_once_that_domain_is_accepted(tmp_path):
-    databases = build_machines("True", name="xdatabases.platform.zzsmith.example")
-    site = open_site(tmp_path / "site", databases, private_values=["zzsmith.example"])
+def test_a_kind_in_a_private_domain_is_only_saved_once_the_review_accepts_that(tmp_path):
+    databases = build_machines("True", name="xdatabases.platform.zzsmith.lan")
+    site = open_site(tmp_path / "site", databases)
     site.write("docs/index.md", f"# Home\n\nI run [9](measure:kinds.{databases.name}.total) databases.\n")
     output = site.succeed("snapshot", "--from", str(tmp_path / "facts.json"))
     assert "has a private name in it" in " ".join(output.split())
     assert "zzsmith" not in output + site.read("snapshot.json") + site.read("history.jsonl")
-    site.write("public.yml", "text: [zzsmith.example]\n")
+    site.succeed("review", "--accept-text")
     site.succeed("snapshot", "--from", str(tmp_path / "facts.json"))
-    assert databases.name in site.read("snapshot.json")
+    files, _ = build(site, "--from", "snapshot.json")
+    assert "I run 1 databases" in read_text(files["index.html"])
 
 
 @pytest.mark.slow

@@ -66,5 +66,5 @@ def list_withheld_counts(facts: FactSet, public: FactSet, used: Collection[str])
         if is_used and kind.name not in published:
             yield (
                 "kinds: a count that your site uses isn't saved, because the name of its kind has a private name in "
-                "it. To see which, and to publish it: kubefolio review"
+                "it. Publish that name, or stop using the count. To see the name: kubefolio review"
             )

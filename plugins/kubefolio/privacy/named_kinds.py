@@ -1,25 +1,32 @@
 """What public facts keep of the kinds that the owner names: counts, and nothing of any object."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Partial
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.named_kinds import NamedKind
-from kubefolio.privacy.decisions import Decisions
-from kubefolio.privacy.gate import Search
+from kubefolio.privacy.findings import is_acceptable, write_entry
+from kubefolio.privacy.gate import Private, Search
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.names import Names
+from kubefolio.privacy.unapproved import select_private
 
 
-def select_publishable(
-    kinds: Iterable[NamedKind], known: Iterable[KnownValue], decisions: Decisions
-) -> list[NamedKind]:
-    """Return the kinds whose names would pass the scan. One that the owner defines often has their domain in it."""
-    accepted = set(map(str.lower, decisions.text))
-    search = Search((each for each in known if each.value not in accepted), Publisher(decisions))
-    return [kind for kind in kinds if not any(search.find_known(kind.name.encode()))]
+def select_publishable(kinds: Iterable[NamedKind], known: Collection[KnownValue], names: Names) -> list[NamedKind]:
+    """Return the kinds whose names would pass the scan. One that the owner defines often has their domain in it.
+
+    This has to agree with the scan, because `kubefolio review` only offers to accept what that finds.
+    """
+    search = Search(select_private(known, names), Publisher(names.decisions))
+    accepted = set(map(str.lower, names.decisions.text))
+
+    def is_accepted(private: Private) -> bool:
+        return is_acceptable(private.kind) and write_entry(private.kind, private.identity) in accepted
+
+    return [kind for kind in kinds if all(map(is_accepted, search.find(kind.name.encode())))]
 
 
 def redact_counts(kinds: Sequence[NamedKind], redact: Callable[[FactSet], FactSet]) -> tuple[NamedKind, ...]:

@@ -15,7 +15,7 @@ from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
-from kubefolio.privacy.shipped import read_our_text, read_our_texts
+from kubefolio.privacy.shipped import is_on_our_pages, read_our_text, read_our_texts
 
 _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
 _SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))
@@ -38,6 +38,21 @@ def list_unapproved(names: Names, written: Iterable[str] = (), stored: Iterable[
         return ()
     explained = list_our_words() | _split_words((*approved, *written, *_list_public_texts(names)))
     return tuple(KnownValue("name", key, UNAPPROVED) for key in sorted(keys) if _stands_out(key, explained))
+
+
+def select_private(known: Collection[KnownValue], names: Names, prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:
+    """Return the known values that the gate looks for. `prose` is what the owner wrote for readers."""
+    return tuple(value for value in select_telling(known, names, prose) if not is_home_of_software(value, names))
+
+
+def select_telling(
+    known: Collection[KnownValue], names: Names | None, prose: Iterable[str] = ()
+) -> tuple[KnownValue, ...]:
+    """Return the values that are worth a search. Only our pages excuse a hidden name, and never the catalogue."""
+    hidden = [value for value in known if value.kind == "name" and names and names.is_hidden(value.value)]
+    telling = {value for value in hidden if not is_on_our_pages(value.value)}
+    telling.update(drop_our_words([value for value in known if value not in telling], prose))
+    return tuple(value for value in known if value in telling)
 
 
 def drop_our_words(known: Iterable[KnownValue], prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:
