@@ -227,6 +227,14 @@ def test_a_block_for_a_kind_that_is_not_named_says_where_to_add_it(tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", ["virtualmachines", "VirtualMachine"])
+def test_a_block_for_a_kind_without_its_group_suggests_the_full_name(name, tmp_path):
+    site = open_site(tmp_path / "site", VMS)
+    site.write("docs/index.md", f'# Home\n\n{{{{ portfolio("{name}") }}}}\n')
+    assert f"Did you mean {MACHINES}?" in site.run("build", "--private").output
+
+
+@pytest.mark.slow
 def test_each_of_several_clusters_lists_its_own_kinds(tmp_path):
     site = SmallSite(tmp_path / "site")
     clusters = {"home": {"snapshot": "../home.json", "kinds": []}, "shed": {"snapshot": "../shed.json"}}

@@ -247,8 +247,10 @@ class Portfolio:
             "diagram": lambda page: self.diagram(page=page),
         }
         if name not in blocks:
-            names = (*blocks, "application", *LISTINGS)
-            close = difflib.get_close_matches(name, names, n=1)
+            kinds = self.world.site.catalogue.kinds
+            names = (*blocks, "application", *LISTINGS, *kinds)
+            with_group = [kind for kind in kinds if name and kind.startswith(name.lower())]
+            close = with_group or difflib.get_close_matches(name, names, n=1)
             known = ", ".join(names)
             raise PageError(f"unknown part. {f'Did you mean {close[0]}?' if close else f'Use one of {known}'}")
         with use_language(self.world.site.language):
