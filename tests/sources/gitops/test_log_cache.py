@@ -9,7 +9,7 @@ import pytest
 
 from kubefolio.core.progress import Wait, listen
 from kubefolio.sources.gitops.files import git
-from kubefolio.sources.gitops.files.log_cache import MAX_BYTES, MAX_FILES, LogCache
+from kubefolio.sources.gitops.files.log_cache import _MAX_BYTES, _MAX_FILES, LogCache
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.files.timeline import read_timeline
 from kubefolio.sources.gitops.reader import read
@@ -152,7 +152,7 @@ def test_a_cache_that_is_damaged_or_cannot_be_written_changes_nothing(repository
     assert read_as_without_cache(repository.root, cache) == first
 
 
-@pytest.mark.parametrize(("files", "size", "left"), [(MAX_FILES, 1, MAX_FILES - 2), (3, MAX_BYTES // 2, 1)])
+@pytest.mark.parametrize(("files", "size", "left"), [(_MAX_FILES, 1, _MAX_FILES - 2), (3, _MAX_BYTES // 2, 1)])
 def test_what_was_used_longest_ago_makes_room(repository, cache, files, size, left):
     read_as_without_cache(repository.root, cache)
     own = set(cache.glob("gitops/logs/*"))

@@ -16,8 +16,8 @@ from kubefolio.sources.gitops.files import git
 
 _Result = TypeVar("_Result")
 _Arguments = TypeVarTuple("_Arguments")
-MAX_FILES = 200
-MAX_BYTES = 32_000_000
+_MAX_FILES = 200
+_MAX_BYTES = 32_000_000
 _LOG_SETTINGS = (b"diff.", b"i18n.", b"log.")
 """The sections of a clone's own configuration that change what `git log` prints. The user's isn't read."""
 
@@ -82,5 +82,5 @@ def _delete_least_used(folder: Path) -> None:
     size = 0
     for number, entry in enumerate(files, start=1):
         size += entry.stat().st_size
-        if number > MAX_FILES or size > MAX_BYTES:
+        if number > _MAX_FILES or size > _MAX_BYTES:
             Path(entry).unlink()
