@@ -116,7 +116,8 @@ def test_custom_resources_apply_to_the_builder_and_nginx() -> None:
 
 
 @pytest.mark.parametrize("name", ["live", "collector"])
-def test_the_role_is_the_one_that_doctor_prints(rendered: Rendered, name: str) -> None:
+def test_the_role_is_the_one_that_doctor_prints(rendered: Rendered, name: str, tmp_path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)  # in a site's folder, doctor adds that site's kinds
     printed = {one["kind"]: one for one in yaml.safe_load_all(CliRunner().invoke(main, ["doctor", "--rbac"]).output)}
     (role,), (binding,) = (of_kind(rendered[name], kind) for kind in ("ClusterRole", "ClusterRoleBinding"))
     assert role["rules"] == printed["ClusterRole"]["rules"], "run: make generated"

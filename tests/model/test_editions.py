@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.factset import without_named_kinds
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
@@ -87,7 +88,7 @@ def summarise(facts):
 
 @cache
 def summarise_private(name):
-    return summarise(read_cluster(name))
+    return summarise(without_named_kinds(read_cluster(name)))  # public facts don't list the counts of those
 
 
 @pytest.mark.parametrize("decisions", DECISIONS)
