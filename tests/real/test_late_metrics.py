@@ -24,6 +24,8 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.pipeline.reading.without_waiting import BEING_READ, WAS_READ
 from tests.real.conftest import skip_or_fail_without_server
+from tests.real.servers.apiserver import running_apiserver
+from tests.real.servers.definitions import build_crds
 from tests.real.servers.faults import Answer, Faults, hold_until, status
 from tests.real.servers.faulty import query_of
 from tests.real.servers.httpserver import serving
@@ -63,6 +65,14 @@ class Gated:
     def count_readings(self):
         """Return how often Prometheus was read."""
         return Counter(query_of(request).get("query") for request in self.faults.requests)[PING]
+
+
+@pytest.fixture(scope="module")
+def apiserver(tmp_path_factory):
+    """Return an unshared API server: other tests' Argo CD Applications would change which workloads are listed."""
+    folder = tmp_path_factory.mktemp("apiserver")
+    with skip_or_fail_without_server(), running_apiserver(folder, crds=build_crds()) as server:
+        yield server
 
 
 @pytest.fixture(scope="module")
