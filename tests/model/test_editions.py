@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.base import Missing, attempt
-from kubefolio.facts.factset import without_named_kinds
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
@@ -88,7 +87,9 @@ def summarise(facts):
 
 @cache
 def summarise_private(name):
-    return summarise(without_named_kinds(read_cluster(name)))  # public facts don't list the counts of those
+    summary = summarise(read_cluster(name))
+    # Public facts don't list the counts of named kinds. Those objects must change nothing else.
+    return {key: count for key, count in summary.items() if not key[0].startswith("kinds.")}
 
 
 @pytest.mark.parametrize("decisions", DECISIONS)
