@@ -85,6 +85,12 @@ pages:
 
 # For each file, the anchors that it lost, and what has taken the place of each: a heading there, or another page.
 anchors:
+  contributing/packages.md:
+    engines: optional-parts
+    the-cache: the-order-of-imports
+    the-preview: optional-parts
+    words-in-the-code: the-order-of-imports
+
   benchmarks.md:
     building-100-applications: benchmarks
     building-1000-applications: benchmarks
@@ -114,7 +120,7 @@ anchors:
     packages: contributing/packages.md
 
   explanation/engines.md:
-    how-it-works: contributing/packages.md#engines
+    how-it-works: contributing/packages.md#optional-parts
     what-to-do: after-may-2027
     what-works: reference/existing-sites.md#what-works
 
