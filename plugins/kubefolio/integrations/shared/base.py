@@ -78,7 +78,9 @@ class Integration:
     list_all_backups: Callable[[FactSet], Iterable[BackupCopy]] | None = None
     """Also yields earlier backups, if `list_backups` only has the latest."""
     list_backup_runs: Callable[[FactSet], Iterable[BackupRun]] = _no_evidence
+    """The runs that have ended, for warnings about failures. `BackupRun` has the rules."""
     list_backup_schedules: Callable[[FactSet], Iterable[Reference]] = _no_evidence
+    """The objects that set up backups, even if none has run. `list_schedules` has the rows for the list."""
     list_restores: Callable[[FactSet], Iterable[Restores]] = _no_evidence
     declare_backups: Callable[[Manifest], Iterable[DeclaredBackup]] = _no_evidence
     list_traits: Callable[[Manifest], Iterable[Trait]] = _no_evidence

@@ -26,7 +26,12 @@ _SIDE_SERVICE = re.compile(r"admission|metrics|dashboard|backend|webhook|auth|bo
 
 @dataclass(frozen=True, eq=False)
 class Entrance:
-    """A Gateway, an Ingress controller or a router."""
+    """A Gateway, an Ingress controller or a router.
+
+    Its Services and addresses decide who can reach its routes, so give it only those of this one proxy. If you can't
+    find them, leave them empty, and the exposure is unknown. Copies of one entrance must have the same kind, names,
+    addresses, hops and Services, or they count as several.
+    """
 
     kind: EntranceKind
     name: str
@@ -53,7 +58,11 @@ class Entrance:
 
 @dataclass(frozen=True, eq=False)
 class Attachment:
-    """A rule of a route, at an entrance that serves it."""
+    """A rule of a route, at an entrance that serves it.
+
+    Yield one for each of `list_rules` and each entrance. The route is as open as that entrance, so attach it only to
+    the proxy of its class: many clusters run a public and a private one.
+    """
 
     route: Route
     rule: RouteRule
@@ -65,7 +74,7 @@ class Attachment:
     ports: frozenset[str] = WEB
     """Ports of the controller that serve it, by name. Routes at one port share its fate."""
     doubt: Missing | None = None
-    """Why the controller may not serve it."""
+    """Why the controller may not serve it. It turns "open to the internet" into unknown."""
     listener_set: ListenerSet | None = None
     """What has its listeners, if the Gateway doesn't."""
     listener_ports: tuple[int, ...] = ()
@@ -78,7 +87,10 @@ class Attachment:
 
 @frozen
 class Detachment:
-    """A route that opens no way in at one of its parents."""
+    """A route that opens no way in at one of its parents.
+
+    The model counts that way as closed, so only yield one if you're sure. Otherwise set `Attachment.doubt`.
+    """
 
     route: Route
     reason: Missing
@@ -87,11 +99,17 @@ class Detachment:
     subject: str = ""
     """The name that the reason is about. It's private, and so not a part of the reason."""
     is_mistake: bool = True
+    """Whether it's reported as a rejected route. Set it to False if the route is meant to be closed there."""
 
 
 @frozen
 class Guard:
-    """What stands in front of a route."""
+    """What stands in front of a route.
+
+    `Integration.list_guards` gets the attachments of all tools, so yield nothing for one that your tool doesn't guard.
+    `clients` can narrow who reaches the route, but `sign_in` is only shown. If a guard couldn't be read, set `unread`,
+    or the route is called open to the internet.
+    """
 
     sign_in: str = ""
     clients: Clients = "any"
@@ -101,7 +119,10 @@ class Guard:
 
 @frozen
 class Forwarder:
-    """Software that can lead to any Service, by rules that aren't among the objects that are read."""
+    """Software that can lead to any Service, by rules that aren't among the objects that are read.
+
+    While one runs, no application counts as unreachable from outside. Only remove one once all its routes are read.
+    """
 
     name: str
     image: re.Pattern[str]

@@ -21,7 +21,10 @@ ClaimKey = tuple[str, str]
 
 @dataclass(frozen=True, order=True)
 class Reference:
-    """An object that shows something."""
+    """An object that shows something. References are compared by value, so always spell a kind the same way.
+
+    The namespace is empty for an object that has none.
+    """
 
     kind: str
     namespace: str
@@ -35,15 +38,27 @@ class Reference:
 
 @frozen
 class BackupCopy:
-    """A completed backup of a volume; a schedule alone doesn't count."""
+    """A completed backup of one volume; a schedule alone doesn't count.
+
+    One copy is enough for the verdict "backed up", however old it is. If you aren't sure that the data was saved, yield
+    a `BackupDoubt` instead.
+    """
 
     by: str
-    """The tool, with its schedule if that has a name: `Velero nightly`."""
+    """The tool, with its schedule if that has a name: `Velero nightly`. Pages show it, and it must begin with `tool`.
+
+    Of a volume's copies with the same `by` and `destination`, only the newest counts. So two schedules of one volume
+    need different names, or the one that works hides the one that has stopped. See also `BackupRun.by`.
+    """
     last: datetime
+    """When it was made. A partly failed run only counts as having saved the volume if it didn't end later."""
     tool: str = ""
+    """The `name` of the integration. Runs, restores and unread destinations are matched by it."""
     claim: ClaimKey = ("", "")
+    """Always set it: a copy without a claim counts for no volume."""
     evidence: tuple[Reference, ...] = ()
     destination: Destination = "unknown"
+    """Only `outside` proves an off-cluster backup. A `snapshot` doesn't count as a backup at all."""
     is_by_name: bool = True
     """Whether only the claim's name ties it to the volume: an earlier claim may have had that name."""
     replays_until: datetime | None = None
@@ -58,7 +73,11 @@ class BackupCopy:
     is_snapshot: bool = False
     """Whether the volume's storage has the data, so that `store` has at most a record of it."""
     crons: tuple[str, ...] | None = None
-    """The schedules that should make the next one; None if they aren't known."""
+    """The schedules that should make the next one. The copy is late once one of them has come round three times.
+
+    Empty means that there's none, and a volume with only such copies is late after three days. None means that they
+    aren't known, so use it if the schedules couldn't be read, or a weekly backup would be called late.
+    """
     is_unreachable: bool = False
     """Whether the tool can't reach `store` now."""
     had_errors: bool = False
@@ -77,7 +96,11 @@ class BackupCopy:
 
 @frozen
 class LastStart:
-    """The last time that a schedule started a backup, however that ended."""
+    """The last time that a schedule started a backup, however that ended.
+
+    It's only used for a volume without any known copy, and gives a warning if all schedules that cover the volume's
+    namespace are late. So yield one for every schedule: leaving out the one that works causes a false warning.
+    """
 
     by: str
     at: datetime
@@ -88,28 +111,56 @@ class LastStart:
 
 @frozen
 class BackupRun:
-    """An attempt to back up some namespaces, which has ended."""
+    """An attempt to back up some namespaces or one claim, which has ended.
+
+    For namespaces, yield the successful runs too. Without them, a failure shows until the volume has a newer copy.
+    Don't yield a run that's still going: it would count as a failure.
+    """
 
     tool: str
+    """The same as `BackupCopy.tool`, or its copies won't be found to be newer than a failure."""
     ended_at: datetime
     is_complete: bool
+    """Whether it succeeded."""
     is_partial: bool
     """Whether it failed, but saved something."""
     errors: int
+    """How many errors the tool reports, or 0.
+
+    If a failed run has more errors than `failed_uploads`, even the volumes that it saved get a warning.
+    """
     covers: Callable[[str], bool]
-    """Tells whether it was meant to back up a namespace."""
+    """Tells whether it was meant to back up a namespace.
+
+    On a public site, it gets aliases. They equal the namespaces of other facts, but don't match a pattern.
+    """
     claim: ClaimKey | None = None
-    """Set if it was for one claim only."""
+    """Set if it was for one claim only, as `failed` does.
+
+    Such a run always counts as a failure, whatever `is_complete` says, and no newer copy clears it. So only yield it
+    while the claim's last run is a failed one.
+    """
     is_archiving: bool = False
     """Whether it's a database's continuous archiving, which has been failing since `ended_at`."""
     by: str = ""
-    """Its schedule as in `BackupCopy.by`, unless another has replaced that."""
+    """Names one series of runs in the whole cluster, such as `Velero nightly`.
+
+    Only the newest run of a series counts. It applies to each volume that has a copy with the same `by`, whatever
+    `covers` says, unless that copy is known to have no schedule. If a tool runs once for each namespace, include the
+    namespace. Otherwise one namespace's failure shows in all, and another's success hides it.
+
+    It needn't equal any copy's `by`. `covers` then selects the volumes, and a newer run of another series in the same
+    namespace hides the failure, except for the `failed_claims`.
+    """
     failed_claims: frozenset[ClaimKey] = frozenset()
     """The claims that it tried to save, and couldn't."""
     failed_uploads: int = 0
     """How many volumes it couldn't save, also those without a claim."""
     failing_since: datetime | None = None
-    """When the first of the failures in a row ended; None if that isn't known."""
+    """When the first of the failures in a row ended; None if that isn't known.
+
+    The model works it out for a run that has a `by` and no `claim`.
+    """
 
     @classmethod
     def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:
@@ -119,7 +170,10 @@ class BackupRun:
 
 @frozen
 class Restores:
-    """What a tool has recorded about restoring its backups."""
+    """What a tool has recorded about restoring its backups. Yield at most one, with the `tool` of its copies.
+
+    Set `missing` if the restores couldn't be read. Otherwise an empty `last` means that there's no record of any.
+    """
 
     tool: str
     has_backups: bool | Missing
@@ -136,15 +190,19 @@ class Restores:
 
 @frozen
 class BackupDoubt:
-    """Why some claims may have a backup that can't be seen."""
+    """Why some claims may have a backup that can't be seen.
+
+    It turns "no backup" into "not known", and never overrules a `BackupCopy`. Make it as narrow as you can: without a
+    namespace, it keeps every volume of the cluster from being reported as lacking a backup.
+    """
 
     reason: Missing
     namespace: str = ""
     """Empty for all."""
     claim: str = ""
-    """Empty for all of the namespace."""
+    """Empty for all of the namespace. A claim without its namespace matches nothing."""
     copy: BackupCopy | None = None
-    """The last known copy, which no verdict may count."""
+    """The last known copy, which no verdict may count. Pages only get it if the doubt names the claim."""
 
 
 def is_included(namespace: str, included: Sequence[str], excluded: Sequence[str]) -> bool:
@@ -156,11 +214,17 @@ def is_included(namespace: str, included: Sequence[str], excluded: Sequence[str]
 
 @frozen
 class Redundancy:
-    """How a storage system protects a volume from the loss of a disk."""
+    """How a storage system protects a volume from the loss of a disk.
+
+    Yield one for each of the system's volumes, also those without replicas: one that's left out counts as not known.
+    """
 
     tool: str
     volume: str
-    """Empty for volumes that couldn't be listed."""
+    """The name of the PersistentVolume, not of its claim.
+
+    If the volumes couldn't be listed, leave it empty and make `is_whole` Missing. The whole verdict is then not known.
+    """
     is_replicated: bool
     is_whole: bool | Missing
     """Whether it's replicated, and has all its replicas now."""
@@ -168,12 +232,13 @@ class Redundancy:
 
 @frozen
 class StorageSystem:
-    """The state of a storage cluster."""
+    """The state of a storage cluster. Pages show it, and no verdict depends on it."""
 
     name: str
     health: str
     """In the tool's own terms."""
     capacity_bytes: int
+    """The raw capacity, or 0 if it isn't known. Pages then only show the health."""
     used_bytes: int
 
 
@@ -183,6 +248,7 @@ class NodeDisks:
 
     node: str
     capacity_bytes: int
+    """Pages divide by it, so yield nothing for a node without capacity."""
     available_bytes: int
     scheduled_bytes: int
     """Promised to volumes, written or not."""
@@ -190,7 +256,11 @@ class NodeDisks:
 
 @frozen
 class Manifest:
-    """An object in Git. The values of a chart have no group, and the chart's name as their kind."""
+    """An object in Git. The values of a chart have no group, and the chart's name as their kind.
+
+    An integration gets the manifests of all tools, so check `is_a` first. Nothing has validated `spec`: read it with
+    the methods below, which accept any shape.
+    """
 
     group: str
     kind: Untrusted

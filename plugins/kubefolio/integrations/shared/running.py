@@ -36,7 +36,11 @@ HealthState = Literal[
 
 
 class PodOwner(Tracked, frozen=True):
-    """An operator's object that runs pods without a workload, such as a database."""
+    """An operator's object that runs pods without a workload, such as a database.
+
+    Its kind, namespace and name must be those in its pods' owner references, or the pods aren't matched with it. Name
+    the fields that you read in `Integration.pod_owner_fields`, so that the model notices when they're unread.
+    """
 
     kind: str
     desired: int
@@ -48,7 +52,11 @@ class PodOwner(Tracked, frozen=True):
 
 @frozen
 class Delivery:
-    """What a GitOps controller knows about one of its applications."""
+    """What a GitOps controller knows about one of its applications.
+
+    Yield one for every application that was read, even without a status: the model looks each one up, and fails if
+    it isn't there.
+    """
 
     application: GitopsApplication
     """With the cluster and the sources that other objects show."""

@@ -12,7 +12,11 @@ Mesh = Literal["", "Istio ambient", "Istio sidecar", "Linkerd"]
 
 @frozen
 class Safeguard:
-    """An object that protects something, such as a certificate."""
+    """An object that protects something, such as a certificate.
+
+    Yield the broken ones too, since the verdict is the share that works. They're only asked for if the integration has
+    `safeguard_fields`. All of them count for each kind that's listed there, so list only one.
+    """
 
     tool: str
     works: bool
@@ -22,7 +26,11 @@ class Safeguard:
 
 @frozen
 class Membership:
-    """A workload is in a mesh, or its labels ask for that."""
+    """A workload is in a mesh, or its labels ask for that.
+
+    Yield nothing for any other workload. If several meshes yield one, that with the most meshed pods counts. If you
+    can't count those, make `meshed` Missing rather than 0, and the answer is not known.
+    """
 
     mesh: Mesh
     meshed: int | Missing

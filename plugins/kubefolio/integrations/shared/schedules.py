@@ -13,12 +13,19 @@ from kubefolio.integrations.shared.evidence import Reference
 
 @frozen
 class Schedule:
-    """A CronJob, or a schedule of a backup tool."""
+    """A CronJob, or a schedule of a backup tool, as a row in the list of schedules.
+
+    No verdict depends on it. A backup is only found to be late by `BackupCopy.crons`, so set that too. Yield one for
+    each `source`, since a second replaces the first, and name the fields you read in `Integration.schedule_fields`.
+    """
 
     source: Reference
     cron: str
     task: str = ""
-    """The tool with what it does, as in `Longhorn snapshot`; empty for a CronJob."""
+    """The tool with what it does, as in `Longhorn snapshot`; empty for a CronJob.
+
+    A backup tool must set it, because that makes the row a part of the audit. Without it, the row can be public.
+    """
     has_seconds: bool = False
     """Unused; `dialect` says it."""
     time_zone: str | None = ""
