@@ -1,4 +1,27 @@
-"""The catalogue of measures. To add one, add it to a module here."""
+"""The catalogue of measures: the named numbers that pages show, and that claims are checked against.
+
+Read `base.Measure` first, then `base.take`, which computes one, and then `measure_on_demand`, which a build calls.
+`cluster.py` has simple examples. `CONTRIBUTING.md` has the steps to add a measure.
+
+Terms:
+
+- A `Measure` is a definition. To *take* it gives a `Measurement`, which has the value and its origins.
+- The `Catalogue` has our measures and the owner's, with the PromQL queries that they need.
+- A *window* is the period that a value covers. *Bounds* are the least and the most that it can be if data is lacking.
+- A measurement's *doubt* says why it may be old or incomplete, and its *gap* why it covers only a part of the cluster.
+- The manual's *checks* are in `standard/`. The code calls one a `Rule`, and their results the *scorecard*.
+
+Rules:
+
+- A measure is computed from facts and the history, and sends no request. It declares its query for `sources` to run.
+- Get facts with `facts.base.Reading.known` or another accessor in `facts/gaps.py`. `base.take` turns a `NotReadError`
+  into a `Missing` value, so don't catch it and return 0.
+- A failure must never improve a value. What was observed to be down is a bad value, not missing data.
+- Compare a value with a target through `base.Measurement.decide`, which allows for bounds, and returns None if it
+  can't tell.
+- A generated page may only ask for an ID in `reserved.py`, because the owner can replace any other measure.
+- `audit.py` says which measures are private while the owner hides the audit.
+"""
 
 from collections.abc import Mapping
 
