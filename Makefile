@@ -84,8 +84,8 @@ programs: .venv/test ## download Kubernetes, Helm, Argo CD, Traefik and the othe
 checks: lint build lint-deploy ## run all checks that aren't tests: lint, a strict build and lint-deploy
 
 # Each is a target, so that make --keep-going shows the findings of all.
-.PHONY: lint-format lint-code lint-types lint-imports
-lint: lint-format lint-code lint-types lint-imports ## check format, lint, types and import rules
+.PHONY: lint-format lint-code lint-types lint-imports lint-dependencies
+lint: lint-format lint-code lint-types lint-imports lint-dependencies ## check format, lint, types, import rules and declared dependencies
 
 lint-format: .venv/test
 	$(BIN)/ruff format --check .
@@ -98,6 +98,9 @@ lint-types: .venv/test
 
 lint-imports: .venv/test
 	$(BIN)/lint-imports
+
+lint-dependencies: .venv/test
+	$(BIN)/deptry plugins hooks
 
 lint-deploy: programs .venv/deploy ## check image, pipelines and manifests with hadolint, zizmor, actionlint and checkov
 	@tools/lint-deploy

@@ -185,5 +185,22 @@ def test_make_refuses_a_python_that_is_too_old(newest):
     assert not (newest.home / "second/.venv").exists()
 
 
+def test_the_readmes_command_installs_all_that_an_encrypted_snapshot_needs_on_the_newest_python(newest):
+    newest.run(newest.home / "clone/.venv/bin/uv", "tool", "install", ".", folder="clone")
+    program = newest.home / ".local/bin/kubefolio"
+    python = newest.home / ".local/share/uv/tools/kubefolio/bin/python"
+    assert newest.run(python, "--version").startswith("Python 3.15")
+
+    (newest.home / "dump.yaml").write_text("".join(DEPLOYMENT.replace("NAME", name) for name in NAMES))
+    newest.run(program, "init", "-y", "locked", f"--name={OWNER}", "--from=dump.yaml", "--address=cv.zorg.dev")
+    newest.run(program, "init", "-y", "--deploy=pages", folder="locked")
+    newest.run(program, "review", "-y", folder="locked")
+    newest.run(program, "snapshot", folder="locked")
+    assert (newest.home / "locked/snapshot.age").read_bytes().startswith(b"age-encryption.org/v1\n")
+    (newest.home / "dump.yaml").unlink()
+    assert "✓ Built" in newest.run(program, "build", "--from=snapshot.age", folder="locked")
+    assert OWNER in (newest.home / "locked/site/index.html").read_text("utf-8")
+
+
 def test_the_quick_tests_pass_on_the_newest_python(newest):
     assert " passed" in newest.run("nice", "make", "quick", folder="clone")

@@ -13,8 +13,8 @@ from kubefolio.scaffold.layout import read_if_there
 from kubefolio.scaffold.repository import find_repository
 
 USUAL_PYTHON = "3.13"
-_PYTHONS = (USUAL_PYTHON, "3.14", "3.12", "3.11")
-"""Those on which an encrypted snapshot opens, in the order in which they're tried."""
+_PYTHONS = (USUAL_PYTHON, "3.14", "3.12", "3.11", "3.15")
+"""Those that kubefolio supports, in the order in which they're tried."""
 
 
 def choose_python() -> str:
