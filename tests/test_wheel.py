@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import zipfile
@@ -83,6 +84,26 @@ def test_a_new_site_is_complete_and_can_be_served_and_built(program):
     assert "Ann" in Path("new/site/index.html").read_text("utf-8")
 
 
+def read_site() -> dict[Path, bytes]:
+    return {file: file.read_bytes() for file in Path("site").rglob("*") if file.is_file()}
+
+
+@pytest.mark.slow
+def test_a_new_site_is_built_again_from_its_record_alone_to_the_same_bytes(program, monkeypatch):
+    run(program, "init", "new", "--name", "Ann", "--address", "cv.example.net")
+    monkeypatch.chdir("new")
+    run(program, "build")
+    first = read_site()
+    shutil.rmtree("site")
+
+    command = re.search(r"\buv (run .*)", Path("requirements.txt").read_text("utf-8"))[1]
+    only_python = os.pathsep.join((str(Path(sys.executable).resolve().parent), os.defpath))
+    run(*UV, *command.split(), PATH=only_python, XDG_CACHE_HOME=str(Path("../empty").resolve()))
+    assert len(first) > 100
+    assert [file for file, content in read_site().items() if first.pop(file, None) != content] == []
+    assert first == {}
+
+
 @pytest.mark.nightly
 @pytest.mark.parametrize("python", ["3.11", "3.14", "3.15"])
 @pytest.mark.parametrize("platform", PLATFORMS)
@@ -90,5 +111,5 @@ def test_no_install_needs_a_compiler(wheel, python, platform):
     target = (f"--python-version={python}", f"--python-platform={platform}")
     Path("wanted.txt").write_text(f"kubefolio @ {wheel.as_uri()}")
     run(*UV, "pip", "compile", "--only-binary=:all:", *target, "wanted.txt", "--output-file=chosen.txt")
-    has_fast_scan = "ahocorasick-rs==" in Path("chosen.txt").read_text()
-    assert has_fast_scan == (python != "3.15")
+    chosen = re.findall(r"(?m)^([\w-]+)==", Path("chosen.txt").read_text())
+    assert {"ahocorasick-rs", "pyrage"} <= set(chosen)

@@ -168,7 +168,7 @@ def test_ci_also_installs_what_no_file_names():
     Path("docs/more.txt").write_text("glightbox>1\n-r ../requirements.txt\n")
     CliRunner().invoke(main, ["init", "--deploy", "pages", "--engine", "zensical"])
     _comment, _wheel, *lines = Path("vendor/requirements.txt").read_text().splitlines()
-    assert lines == ["mkdocs-minify-plugin", "zensical"]
+    assert lines == ["mkdocs-minify-plugin", "zensical>=0.1.6,<0.2"]
 
 
 def test_requirements_of_a_program_or_of_another_python_are_no_obstacle():

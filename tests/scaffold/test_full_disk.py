@@ -12,6 +12,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.scaffold.record import NOT_YET_RECORDED, RECORD, encode_record
 from tests.scenarios.clone import clone_demo
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
@@ -71,7 +72,7 @@ def test_init_finishes_after_a_full_disk(kind, tmp_path):
             if path in (Path("mkdocs.yml"), Path("public.yml")):  # they're edited in several steps
                 kept = list_keys(before.get(path, b"{}")) & list_keys(expected[path])
                 assert list_keys(content) >= kept
-            else:
+            elif (path, content) != (RECORD, encode_record(NOT_YET_RECORDED)):
                 assert content in (before.get(path), expected.get(path))
     assert init(folder, kind) == 0
     assert read_tree(folder) == expected

@@ -200,7 +200,6 @@ def test_vendor_keeps_the_old_wheel_until_the_new_one_is_written(
 ) -> None:
     init(tmp_path, "--name", "Ann")
     monkeypatch.chdir(tmp_path)
-    Path("vendor").mkdir()
     (old := Path("vendor/kubefolio-0.0.1-py3-none-any.whl")).touch()
     Path(".github").touch()  # in the way of .github/workflows/
     assert CliRunner().invoke(main, ["init", "--deploy", "pages"]).exit_code

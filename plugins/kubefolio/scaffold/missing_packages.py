@@ -32,11 +32,13 @@ _PACKAGES = {
     "section-index": "mkdocs-section-index",
 }
 """The packages of common plugins, for a site without requirements. Any other name would be a guess."""
+TESTED_ENGINES = {"properdocs": "properdocs>=1.6.7,<2", "zensical": "zensical>=0.1.6,<0.2"}
+"""What to install for an engine that doesn't come with kubefolio. Before 1.0, a minor release may change anything."""
 
 
 def find_missing(folder: Path, config: Mapping[str, Any], engine: str) -> dict[str, list[str]]:
     """Return the name of each missing part, with the requirements that provide it; none if they aren't known."""
-    missing = {} if find_spec(engine) else {engine: [engine]}
+    missing = {} if find_spec(engine) else {engine: [TESTED_ENGINES.get(engine, engine)]}
     for name in _list_missing_parts(config, engine):
         own = _select(name, _read_requirements(folder)) or _select(name, list_pip_installs(folder))[:1]
         known = [_PACKAGES[name]] if name in _PACKAGES else []

@@ -14,6 +14,7 @@ from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset
 from kubefolio.core.text import read_text
 from kubefolio.scaffold.layout import list_installing_files
+from kubefolio.scaffold.missing_packages import TESTED_ENGINES
 from kubefolio.scaffold.own_build import list_own_files, read_code
 from kubefolio.scaffold.own_packages import OwnPackages, find_own_packages
 from kubefolio.scaffold.record import is_as_written, read_record
@@ -75,7 +76,8 @@ def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[
     own = packages.list_lines() if packages else []
     if needs_copy:
         return _render_with_copy(ours, own)
-    lacking = [Line(line.package) for line in _list_lacking(own)]  # a version would undo a pin that they add later
+    # An exact version would undo a pin that the owner adds later.
+    lacking = [Line(TESTED_ENGINES.get(line.package, line.package)) for line in _list_lacking(own)]
     has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
     if has_all_hashes:  # such a file names all that it installs, so we can lock the rest
         named = {line.package for line in own}
@@ -176,13 +178,17 @@ def _read_needed() -> list[Line]:
 def _list_lacking(own: list[Line]) -> list[Line]:
     """Return the packages that the site uses and no line names, in the versions on this computer."""
     named = {"kubefolio", *(line.package for line in (*own, *read_lock()))}
-    used = map(Line, sorted(set(_list_used())))
+    used = map(Line, sorted(set(list_used_packages())))
     return [line for line in used if line.package not in named]
 
 
-def _list_used() -> Iterator[str]:
+def list_used_packages() -> Iterator[str]:
     """Yield the site's engine, and the installed packages with its theme, plugins and Markdown extensions."""
-    yield str(read_options(_CONFIG).get("engine") or "mkdocs")
+    engine = str(read_options(_CONFIG).get("engine") or "mkdocs")
+    try:
+        yield f"{engine}=={metadata.version(engine)}"
+    except metadata.PackageNotFoundError:
+        yield TESTED_ENGINES.get(engine, engine)
     config = read_config(_CONFIG)
     theme = config.get("theme")
     names: dict[str, list[object]] = {

@@ -1,4 +1,4 @@
-"""What `init --deploy` wrote last time, to tell the owner's changes from an older version's files."""
+"""What `init` wrote last time, to tell the owner's changes from an older version's files."""
 
 from __future__ import annotations
 
@@ -25,6 +25,12 @@ class Record(msgspec.Struct, frozen=True):
     snapshot: str = ""
     """The file that the pipeline builds from; empty if that wasn't recorded."""
     has_own_pipeline: bool = False
+    is_deployed: bool = True
+    """False if `vendor/` only records the versions that build the site, and `init --deploy` hasn't run."""
+
+
+NOT_YET_RECORDED = Record((), (), is_deployed=False)
+"""Written with a new site's other files. If `init` stops before it has saved the versions, it does so next time."""
 
 
 def digest_of(content: bytes) -> str:

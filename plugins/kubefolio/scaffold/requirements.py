@@ -10,6 +10,8 @@ from packaging.specifiers import SpecifierSet
 
 from kubefolio.core.frozen import frozen
 
+OUR_COMMENT = "#| "
+"""How a comment of kubefolio's begins. It's replaced with the versions, while the owner's comments stay."""
 _LINE_END = re.compile(r"(?<!\\)\n")
 _COMMENT = re.compile(r"#(?<!\S#).*")  # at the start or after a space; with the sign first, the search is quick
 _HASH = re.compile(r"--hash[= ]\S+")
@@ -68,8 +70,9 @@ def split_lines(text: str) -> list[Line]:
 
 
 def find_own_lines(text: str, ours: Collection[str]) -> list[Line]:
-    """Return the owner's lines: all but kubefolio itself and the requirements that it wrote."""
-    return [line for line in split_lines(text) if line.package != "kubefolio" and line.requirement not in ours]
+    """Return the owner's lines: all but kubefolio itself, and the requirements and comments that it wrote."""
+    lines = [line for line in split_lines(text) if not line.text.startswith(OUR_COMMENT)]
+    return [line for line in lines if line.package != "kubefolio" and line.requirement not in ours]
 
 
 def contradict(first: Line, second: Line) -> bool:
@@ -90,7 +93,7 @@ def merge_requirements(locked: list[Line], own: list[Line]) -> str:
     pinned = {line.package for line in own if re.match(r"[^;]*(==|@)", line.requirement)}
     kept = [line for line in locked if line.package not in pinned]
     kept = [line for line in kept if not any(contradict(line, other) for other in own)]
-    if any(line.lacks_hash for line in own):
+    if any(line.lacks_hash for line in (*kept, *own)):
         kept = [Line(line.requirement) for line in kept]
         own = [Line(line.requirement) if _HASH.search(line.text) else line for line in own]
     return "".join(f"{line.text}\n" for line in (*kept, *own))

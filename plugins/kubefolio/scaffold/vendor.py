@@ -12,7 +12,7 @@ from importlib import metadata
 from pathlib import Path
 
 from kubefolio.core.files import find_asset, package_path
-from kubefolio.scaffold.record import digest_of
+from kubefolio.scaffold.record import digest_of, read_record
 
 VENDOR = Path("vendor")
 CHART = "vendor/kubefolio"
@@ -81,6 +81,12 @@ def name_contents(installed: bytes) -> str:
 def list_wheels() -> list[Path]:
     """Return the wheels of kubefolio in this folder's site."""
     return sorted(VENDOR.glob("kubefolio-*.whl"))
+
+
+def list_deployed_wheels() -> list[Path]:
+    """Return the wheels that `init --deploy` wrote for CI or the pod. A new site has one too, without a deployment."""
+    wheels = list_wheels()
+    return wheels if wheels and read_record().is_deployed else []
 
 
 def remove_stale(files: dict[str, bytes]) -> None:

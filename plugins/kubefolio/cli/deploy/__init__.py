@@ -47,7 +47,7 @@ from kubefolio.scaffold.deploy import is_owners_url
 from kubefolio.scaffold.layout import has_collector, has_second_release, refuse_other_encodings, second_release
 from kubefolio.scaffold.record import read_record
 from kubefolio.scaffold.repository import find_remote
-from kubefolio.scaffold.vendor import list_wheels
+from kubefolio.scaffold.vendor import list_deployed_wheels
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
@@ -76,9 +76,11 @@ def _check_steps() -> list[Finding]:
     if not way:
         step = "kubefolio init --deploy argocd  # or image, pages or own"
         return [Finding("error", "nothing publishes it yet", "Site", next=step)]
-    if way == "own" and not list_wheels():
+    if way == "own" and not list_deployed_wheels():
         step = "kubefolio init --deploy own  # to keep it; or argocd, image or pages"
-        return [Finding("error", "your own pipeline builds it, but vendor/ has no kubefolio yet", "Site", next=step)]
+        return [
+            Finding("error", "your own pipeline builds it, but it isn't set up for kubefolio yet", "Site", next=step)
+        ]
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
     findings = list(_check_folder(way, settings))

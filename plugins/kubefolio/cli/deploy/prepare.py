@@ -16,7 +16,7 @@ from kubefolio.scaffold.deploy import WITH_CHART
 from kubefolio.scaffold.layout import find_pipeline, find_values
 from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
 from kubefolio.scaffold.packages import refuse_unfit_requirements
-from kubefolio.scaffold.record import RECORD
+from kubefolio.scaffold.record import RECORD, read_record
 from kubefolio.scaffold.release import choose_image
 from kubefolio.scaffold.repository import Repository, find_repository
 from kubefolio.scaffold.values import NO_TAG
@@ -26,7 +26,8 @@ _IMAGE = re.compile(r"[a-z0-9.-]+(:\d+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)+")
 
 def choose_way(way: str) -> str:
     """Return `own` if the owner's pipeline already runs kubefolio: before that way had a name, they typed another."""
-    is_upgrade = way in ("image", "pages") and RECORD.exists() and find_way() == "own"
+    was_deployed = RECORD.exists() and read_record().is_deployed
+    is_upgrade = way in ("image", "pages") and was_deployed and find_way() == "own"
     return "own" if is_upgrade and any(map(runs_kubefolio, list_own_builds(find_repository()))) else way
 
 
