@@ -16,8 +16,8 @@ from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, write_sna
 from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.read import read_site
+from kubefolio.pipeline.reading.completion import complete_from
 from kubefolio.pipeline.reading.fallback import fall_back
-from kubefolio.pipeline.reading.last_data import complete_from
 from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.pipeline.reading.named_kinds import select_named
 from kubefolio.sources.gitops.files.settings import GitopsSettings

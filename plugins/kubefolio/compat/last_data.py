@@ -18,10 +18,10 @@ from kubefolio.pipeline.policy import Policy
 
 def recall_other_data(facts: FactSet, settings: Settings, config_file: Path, policy: Policy) -> Iterator[FactSet]:  # noqa: ARG001
     """Yield the facts completed from each of the site's files that has more."""
-    from kubefolio.pipeline.reading import last_data  # noqa: PLC0415
+    from kubefolio.pipeline.reading import completion, last_data  # noqa: PLC0415
 
     for file in last_data.list_last_data(config_file, policy):
-        completed = last_data.complete_from(facts, [file], ignore, accepts_loss=False)
+        completed = completion.complete_from(facts, [file], ignore, accepts_loss=False)
         if completed != facts:
             yield completed
 
@@ -30,11 +30,11 @@ def complete_from_last_data(
     live: FactSet, file: Path, warn: Warn, *, accepts_loss: bool, earlier: Sequence[Path] = ()
 ) -> FactSet:
     """Return the live facts with the files' for what can't be read now. Keep the result in `file` alone."""
-    from kubefolio.pipeline.reading import last_data  # noqa: PLC0415
+    from kubefolio.pipeline.reading import completion, last_data  # noqa: PLC0415
 
     facts = live
     for kept in sorted(filter(os.path.exists, {file, *earlier}), key=os.path.getmtime, reverse=True):
-        facts = last_data.complete_from(facts, [kept], warn, accepts_loss=accepts_loss)
+        facts = completion.complete_from(facts, [kept], warn, accepts_loss=accepts_loss)
     try:
         last_data.make_private_folder(file.parent)
         write_snapshot(facts, file)

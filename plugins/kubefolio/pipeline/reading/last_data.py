@@ -1,15 +1,20 @@
-"""The last data of each source. Every live read keeps them; a preview or a site that stays online shows them.
+"""Save each cluster's last data in files, and find those again. Every live read saves the data.
 
-They're kept with their private values, because the gate must still know what to look for if the cluster is down.
-So they're in the cache or on the pod's volume, for the owner only, and never in the folder that's served.
-A site has one folder, with a file `NAME.SOURCES-ID.json` for each cluster that has answered from the same sources.
+A preview, or a site that stays online, shows it when a source fails: see `completion.py`. Any public build scans for
+the private names in it, also while the cluster is down. So the files aren't redacted. They're in the cache or on the
+pod's volume, for the owner only, and never in the folder that's served.
+
+A site has one folder, with files called `NAME.SOURCES-ID.json`:
+
+- NAME is the key under `clusters`, or `cluster` for a site without that option.
+- SOURCES, the sources key, is a hash of what the data was read from, such as the context and the repository.
+- ID is the cluster's ID, which changes when it's reinstalled. It's empty if the namespaces couldn't be listed.
 """
 
 from __future__ import annotations
 
 import os
 import shlex
-from collections.abc import Iterable
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
@@ -25,24 +30,14 @@ from kubefolio.core.files import cache_folder, read_if_there, write_whole
 from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import NOT_RECORDED, PENDING, Missing, Origin, Reading
-from kubefolio.facts.factset import FactSet, cluster_of, readings
+from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import Outline, decode_snapshot, read_snapshot, write_snapshot
 from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Warn, ignore
 from kubefolio.pipeline.policy import DEFAULT, Policy
-from kubefolio.pipeline.reading.fallback import stand_in
-from kubefolio.pipeline.reading.losses import (
-    find_restriction,
-    find_shortfall,
-    has_own_workloads,
-    is_empty,
-    is_other_cluster,
-    list_lacking,
-    lists_nothing,
-)
-from kubefolio.pipeline.reading.named_kinds import complete_named
+from kubefolio.pipeline.reading.completion import complete_from
+from kubefolio.pipeline.reading.losses import has_own_workloads, is_empty, is_other_cluster, list_lacking, lists_nothing
 from kubefolio.pipeline.reading.track_record import wants_track_record
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -51,198 +46,306 @@ from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeco
 _MAX_FILES = 8
 """For each of a site's clusters. Dumps with a date in their names would add a file each day."""
 _NO_ID = "unknown"
-"""Stands for a cluster whose namespaces could never be listed, once an empty one answers in its place."""
+"""The ID in the file name of a cluster whose namespaces could never be listed, once an empty cluster replaces it."""
+
+
+def find_volume() -> Path | None:
+    """Return the pod's volume, which has the last site and the last data; None outside a pod, or if it has none."""
+    folder = os.environ.get("KUBEFOLIO_VOLUME")
+    return Path(folder) if folder else None
 
 
 def find_last_data(target: Path) -> Path:
-    """Return the folder for the last data of the site that's published in `target`."""
-    return (find_volume() or cache_folder()) / "last" / sha256(bytes(target.absolute())).hexdigest()[:16]
+    """Return a folder for last data, on the pod's volume or else in the cache.
+
+    Its name is a hash of `target`, a path that identifies the site: its `mkdocs.yml`, or where it's published.
+    """
+    root = find_volume() or cache_folder()
+    return root / "last" / sha256(bytes(target.absolute())).hexdigest()[:16]
+
+
+def _find_site_folder(config_file: Path) -> Path:
+    """Return the folder of a site's last data. It's the same whatever the site's configuration file is called."""
+    return find_last_data(config_file.resolve().with_name("mkdocs.yml"))
 
 
 def find_preview_data(config_file: Path, sources: SourcesSettings) -> Path:
-    """Return the folder in which 1.7.0 kept the data of these sources. Its name still stands for them."""
-    cluster = sources.kubernetes and _identify_cluster(sources.kubernetes)
-    git = sources.gitops
-    repository = git and (_identify_repository(git.url), git.ref, git.path, git.environment)
-    return find_last_data(config_file.resolve().parent / sha256(ascii((cluster, repository)).encode()).hexdigest())
+    """Return the folder in which 1.7.0 saved a site's last data from these sources.
+
+    Its name is a hash of the site's folder, the cluster and the repository. Today's file names have that hash, so
+    that data from another context or branch never stands in for these sources.
+    """
+    cluster = None
+    if sources.kubernetes:
+        cluster = _identify_cluster(sources.kubernetes)
+    repository = None
+    if git := sources.gitops:
+        repository = (_identify_repository(git.url), git.ref, git.path, git.environment)
+    digest = sha256(ascii((cluster, repository)).encode()).hexdigest()
+    return find_last_data(config_file.resolve().parent / digest)
 
 
 def _identify_cluster(settings: KubernetesSettings) -> object:
-    """Return what tells a cluster from others while it's down. Many contexts are called `default`."""
-    if settings.dump:
+    """Return a value that identifies the configured cluster without asking it, since it may be down."""
+    if settings.dump:  # saved output of kubectl; its path must resolve the same once the file is gone
         return os.path.realpath(settings.dump)
     try:
         kubeconfig = read_kubeconfig(settings.kubeconfig)
         cluster = kubeconfig.select(settings.context).cluster
-    except KubeconfigError:
+    except KubeconfigError:  # the kubeconfig is missing or lacks the context
         return settings.context
     context = settings.context or kubeconfig.current_context
+    # Many contexts are called `default`, so the name isn't enough.
     return context, cluster.get("certificate-authority-data") or cluster["server"]
 
 
 def _identify_repository(source: str) -> str:
+    """Return a Git repository's URL as it is, or the real path of a local one, even if that folder is gone."""
     return source if is_git_url(source) else os.path.realpath(source)
 
 
 def list_last_data(config_file: Path, policy: Policy = DEFAULT) -> list[Path]:
-    """Return all files with a site's last data, the newest first."""
-    folders = filter(None, (_find_folder(config_file), policy.last_data))
-    files = {file.name: file for folder in folders for file in folder.glob("*.*-*.json")}
-    times = {}
-    for file in files.values():
+    """Return all files with a site's last data, of any cluster and any sources, the newest first."""
+    folders = [_find_site_folder(config_file)]
+    if policy.last_data:  # a build for a server saves in a separate folder
+        folders.append(policy.last_data)
+    files_by_name = {}  # the site's folder may link to a server's file, which is only listed once
+    for folder in folders:
+        for file in folder.glob("*.*-*.json"):
+            files_by_name[file.name] = file
+    modified_at = {}
+    for file in files_by_name.values():
         with suppress(OSError):  # another build has just removed it
-            times[file] = file.stat().st_mtime_ns
-    return sorted(times, key=times.__getitem__, reverse=True)
-
-
-def _find_folder(config_file: Path) -> Path:
-    """Return a site's folder, whatever its configuration is called."""
-    return find_last_data(config_file.resolve().with_name("mkdocs.yml"))
+            modified_at[file] = file.stat().st_mtime_ns
+    return sorted(modified_at, key=modified_at.__getitem__, reverse=True)
 
 
 class LastData:
-    """The files of one of a site's clusters. A reading only replaces the file with its own cluster ID."""
+    """The saved files of a single cluster of a site.
+
+    New facts only replace the file with the same cluster ID. So a reinstalled, empty cluster doesn't erase the data
+    that the owner needs to restore it.
+    """
 
     def __init__(self, settings: Settings, config_file: Path, policy: Policy = DEFAULT) -> None:
-        """Take the cluster's settings, and move the files of earlier releases to their place."""
+        """Choose the folder and file names for the cluster in `settings`, and move earlier releases' files there."""
         self._settings = settings
         self._config_file = config_file
         self._policy = policy
-        self._name = next(iter(settings.cluster_names), "cluster")
-        self._folder = policy.last_data or _find_folder(config_file)
-        former_folder = policy.last_data or find_preview_data(config_file, settings.sources)
-        self._sources = former_folder.name
-        # `try` has no site, and CI may upload its cache.
-        self._is_owners_site = is_owners_computer() and locate_config(config_file).is_file()
-        self.is_kept = self._is_owners_site or policy.shows_last_data
-        with suppress(OSError):  # the next reading tries again
-            self._move_old_files(former_folder / f"{self._name}.json")
-
-    def _move_old_files(self, own: Path) -> None:
-        """Take over the files of 1.6.0 and 1.7.0. `own` is that of today's sources, and an index listed the others."""
-        index = find_last_data(locate_config(self._config_file).resolve()) / f"{self._name}.paths"
-        listed = [Path(os.fsdecode(line)) for line in (read_if_there(index) or b"").splitlines()]
-        sources = {file: file.parent.name for file in (own, *listed)}
-        if self._policy.shows_last_data:
-            sources |= dict.fromkeys(_list_earlier_files(own, self._config_file, self._policy), self._sources)
-        for file, label in sources.items():
-            if facts := _read_outline(file):
-                target = self.locate(cluster_of(facts), label)
-                make_private_folder(self._folder)
-                if not target.exists() or target.stat().st_mtime <= file.stat().st_mtime:
-                    file.replace(target)
-                file.unlink(missing_ok=True)
-        index.unlink(missing_ok=True)
+        self._cluster_name = next(iter(settings.cluster_names), "cluster")  # a site's only cluster has no name
+        # A server's clone moves with each commit, so its policy names a folder that stays the same.
+        self._folder = policy.last_data or _find_site_folder(config_file)
+        folder_of_1_7 = policy.last_data or find_preview_data(config_file, settings.sources)
+        self._sources_key = folder_of_1_7.name
+        self._is_site_on_owners_computer = is_owners_computer() and locate_config(config_file).is_file()
+        # Other builds only save what they show: `try` has no site, and CI may upload its cache.
+        self.is_kept = self._is_site_on_owners_computer or policy.shows_last_data
+        with suppress(OSError):  # the next build tries again
+            self._migrate_files(folder_of_1_7 / f"{self._cluster_name}.json")
 
     def locate(self, cluster_id: str, sources: str = "") -> Path:
-        """Return the file of a cluster. The ID is empty while its namespaces can't be listed."""
-        return self._folder / f"{self._name}.{sources or self._sources}-{cluster_id}.json"
+        """Return the path for the last data of the cluster with this ID, which is empty if it couldn't be read.
 
-    def _list_files(self, sources: str = "*") -> list[Path]:
-        pattern = self.locate("*", sources).name
+        `sources` is the hash of what the data was read from. By default, it's that of the configured sources.
+        """
+        return self._folder / f"{self._cluster_name}.{sources or self._sources_key}-{cluster_id}.json"
+
+    def _list_files(self, sources_key: str = "*") -> list[Path]:
+        """Return this cluster's files with any cluster ID, the newest first. `sources_key` limits them to a source."""
+        pattern = self.locate("*", sources_key).name
         return [file for file in list_last_data(self._config_file, self._policy) if file.match(pattern)]
 
     def keep(self, live: FactSet, warn: Warn = ignore) -> FactSet:
-        """Add live facts to the last data, and return them with that data for what can't be read now."""
+        """Complete live facts from the last data where a reading failed, save the result, and return it.
+
+        A build that saves no last data, as in CI, gets the live facts back. A failure to save only warns.
+        """
         policy = self._policy
         if not self.is_kept:
             return live
-        if live.queries.origin.is_pending:
-            return self._keep_earlier_metrics(live, warn)
+        if live.queries.origin.is_pending:  # a preview is still reading Prometheus
+            return self._save_with_earlier_metrics(live, warn)
         file = self.locate(cluster_of(live))
+        # `check` and `diff` read Git without the track record, and mustn't erase it for a site that shows it.
         if not policy.shows_last_data and wants_track_record(self._settings, self._config_file):
             live = _carry_track_record(live, file)
-        # A preview has no --accept-loss, so it follows a role that was narrowed.
+        # A preview has no --accept-loss, so it accepts a role that was narrowed, unless nothing can be listed.
         accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
-        facts = complete_from(live, self._list_files(self._sources), warn, accepts_loss=accepts_loss)
+        facts = complete_from(live, self._list_files(self._sources_key), warn, accepts_loss=accepts_loss)
         try:
-            self._write(facts, file)
+            self._save(facts, file)
         except (SnapshotError, OSError):
             warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
-        if self._is_owners_site and policy.last_data:  # the site's other builds scan for a server's names too
-            with suppress(OSError):
-                folder = make_private_folder(_find_folder(self._config_file))
-                (folder / file.name).symlink_to(file)
+        # `build --into` saves in a separate folder. A link lets the site's other builds scan for those names too.
+        if self._is_site_on_owners_computer and policy.last_data:
+            with suppress(OSError):  # such as when the link exists
+                site_folder = make_private_folder(_find_site_folder(self._config_file))
+                (site_folder / file.name).symlink_to(file)
         return facts
 
-    def _keep_earlier_metrics(self, live: FactSet, warn: Warn) -> FactSet:
-        """Keep all but the pending metrics, and return the facts with the last ones, if there are any."""
-        outlines = filter(None, map(_read_outline, self._list_files(self._sources)))
-        earlier = next((last.queries for last in outlines if not is_other_cluster(last, live)), live.queries)
-        if isinstance(earlier.value, Missing):
-            unrecorded = Reading[Any](NOT_RECORDED, Origin("prometheus", ""))
-            return replace(self.keep(replace(live, queries=unrecorded), warn), queries=live.queries)
-        facts = self.keep(replace(live, queries=earlier), warn)
-        return replace(facts, queries=Reading(earlier.value, replace(earlier.origin, failure=PENDING)))
+    def _save_with_earlier_metrics(self, live: FactSet, warn: Warn) -> FactSet:
+        """Do what `keep` does, for live facts whose metrics a preview is still reading.
 
-    def _write(self, facts: FactSet, file: Path) -> None:
+        Pending metrics are never saved, so the file gets the earlier ones again. The result has those too, if there
+        are any, and is still marked as pending.
+        """
+        earlier = self._find_saved_metrics(live)
+        if earlier is None or isinstance(earlier.value, Missing):
+            no_metrics = Reading[Any](NOT_RECORDED, Origin("prometheus", ""))
+            facts = self.keep(replace(live, queries=no_metrics), warn)
+            return replace(facts, queries=live.queries)
+        facts = self.keep(replace(live, queries=earlier), warn)
+        pending_origin = replace(earlier.origin, failure=PENDING)
+        return replace(facts, queries=Reading(earlier.value, pending_origin))
+
+    def _find_saved_metrics(self, live: FactSet) -> Reading[Any] | None:
+        """Return the metrics in the newest readable file of the same sources and cluster; None if there's no file."""
+        for file in self._list_files(self._sources_key):
+            saved = _read_outline(file)
+            if saved and not is_other_cluster(saved, live):
+                return saved.queries
+        return None
+
+    def _save(self, facts: FactSet, file: Path) -> None:
+        """Write the facts to `file`, after copying any data that this would erase. Then delete surplus files."""
         make_private_folder(self._folder)
-        of_outage = self.locate("")
-        for replaced in {file, of_outage}:
-            self._copy_if_needed(replaced, facts)
+        # While the namespaces can't be listed, as in an outage, facts have no ID. Facts with an ID replace those.
+        file_without_id = self.locate("")
+        for replaced in {file, file_without_id}:
+            self._copy_before_replacing(replaced, facts)
         write_snapshot(facts, file)
-        if file != of_outage:
-            of_outage.unlink(missing_ok=True)
-        by_worth = dict.fromkeys((file, *self._list_unconfirmed(_read_id(file)), *self._list_files()))
-        for surplus in list(by_worth)[_MAX_FILES:]:
+        if file != file_without_id:
+            file_without_id.unlink(missing_ok=True)
+        self._delete_surplus_files(file)
+
+    def _delete_surplus_files(self, current: Path) -> None:
+        """Delete all but `_MAX_FILES` of this cluster's files.
+
+        The current file stays, then those of former clusters that the owner may still have to restore, then the newest.
+        """
+        former_clusters = self._list_other_clusters(_read_id(current))
+        by_importance = list(dict.fromkeys((current, *former_clusters, *self._list_files())))
+        for surplus in by_importance[_MAX_FILES:]:
             surplus.unlink(missing_ok=True)
 
-    def _copy_if_needed(self, replaced: Path, facts: FactSet) -> None:
-        """Keep a copy of a file that has more than these facts. No page shows it, but the scan has its names."""
-        last = _read_outline(replaced)
-        if last is None:
+    def _copy_before_replacing(self, file: Path, new_facts: FactSet) -> None:
+        """Copy a file to another name if it has data that the facts which are about to replace it lack."""
+        saved = _read_outline(file)
+        if saved is None:
             return
-        if not cluster_of(last) and has_own_workloads(last) and is_empty(facts):
-            write_whole(self.locate(_NO_ID), replaced.read_bytes())
-        elif lacking := list_lacking(facts, last):
-            label = sha256(ascii(lacking).encode()).hexdigest()[:16]  # in place of the sources
-            write_whole(self.locate(_read_id(replaced), label), replaced.read_bytes())
+        if not cluster_of(saved) and has_own_workloads(saved) and is_empty(new_facts):
+            # The role can't list namespaces, so there's no ID to compare. But a cluster that had workloads and is
+            # empty now was probably reinstalled, and the owner needs the old data to restore it.
+            write_whole(self.locate(_NO_ID), file.read_bytes())
+        elif lacking := list_lacking(new_facts, saved):
+            # Some kinds are no longer read, as after a role was narrowed, but the scan still needs their names.
+            # With this hash as its sources key, the copy is never shown, and each distinct loss has a single copy.
+            loss_key = sha256(ascii(lacking).encode()).hexdigest()[:16]
+            write_whole(self.locate(_read_id(file), loss_key), file.read_bytes())
 
-    def _list_unconfirmed(self, own_id: str) -> list[Path]:
-        """Return the newest file of each other cluster that `rebuilt_from` doesn't name, the largest first."""
-        newest = {_read_id(file): file for file in reversed(self._list_files())}
-        settled = ("", own_id, *self._settings.rebuilt_from)
-        files = [file for cluster_id, file in newest.items() if cluster_id not in settled]
+    def _list_other_clusters(self, current_id: str) -> list[Path]:
+        """Return the newest file for each cluster ID other than the current one, the largest file first.
+
+        It leaves out files without an ID, and clusters whose rebuild the owner has confirmed in `rebuilt_from`.
+        """
+        oldest_first = reversed(self._list_files())
+        newest_by_id = {_read_id(file): file for file in oldest_first}
+        skipped_ids = ("", current_id, *self._settings.rebuilt_from)
+        files = [file for cluster_id, file in newest_by_id.items() if cluster_id not in skipped_ids]
         # A reinstallation can take many attempts, and each leaves the small file of an empty cluster.
         return sorted(files, key=os.path.getsize, reverse=True)
 
     def describe_predecessor(self, facts: FactSet) -> str:
-        """Return how to see the cluster that this one has replaced, unless the owner has confirmed the rebuild."""
-        for file in self._list_unconfirmed(cluster_of(facts)):
-            last = _read_outline(file)
-            if not last or not has_own_workloads(last):
+        """Return advice on how to see the last data of a cluster that the one in `facts` has replaced.
+
+        It's empty if there's no such cluster, or if the owner has confirmed the rebuild with `rebuilt_from`.
+        """
+        for file in self._list_other_clusters(cluster_of(facts)):
+            former = _read_outline(file)
+            if not former or not has_own_workloads(former):  # it's damaged, or has nothing to restore
                 continue
-            chosen = f"--from {self._name} " if self._settings.cluster_names else ""
-            step = f"To see its private site: kubefolio serve {chosen}--from {shlex.quote(str(file))}"
             former_id = _read_id(file)
-            if lists_nothing(facts):
-                if self.locate(former_id).exists():  # it's of these sources, and the owner has accepted its loss
+            has_same_sources = self.locate(former_id).exists()
+            choose_cluster = f"--from {self._cluster_name} " if self._settings.cluster_names else ""
+            step = f"To see its private site: kubefolio serve {choose_cluster}--from {shlex.quote(str(file))}"
+
+            if lists_nothing(facts):  # the cluster is down or refuses us, and no last data stands in for it
+                if has_same_sources:  # that data would stand in, but the owner has accepted its loss
                     return ""
                 return f"the only last data is from other sources, such as an older kubeconfig. {step}"
-            is_other = bool(cluster_of(facts)) or former_id == _NO_ID or is_empty(facts)
-            # New certificates count as other sources, but so does a second cluster that runs beside this one.
-            if is_other and (self.locate(former_id).exists() or _was_read_before(last, facts)):
+
+            # If the role can't list namespaces, the facts have no ID. Then only an empty cluster shows a rebuild:
+            # it's empty now, or it was when the former data was copied under `_NO_ID`.
+            is_different_cluster = bool(cluster_of(facts)) or former_id == _NO_ID or is_empty(facts)
+            # A rebuild with new certificates counts as other sources, but so does a second cluster that runs beside
+            # the first. That one was still read after this one was installed.
+            if is_different_cluster and (has_same_sources or _was_last_read_before_installation(former, facts)):
                 confirm = f'Once you have restored it, give the kubefolio plugin rebuilt_from: ["{former_id}"]'
                 return f"the last data is from another cluster. {confirm}. {step}"
         return ""
+
+    def _migrate_files(self, file_of_1_7: Path) -> None:
+        """Move the last data that 1.6.0 and 1.7.0 saved into this site's folder, under today's file names.
+
+        1.7.0 had a folder for each set of sources, named by their hash. `file_of_1_7` is its file for the configured
+        sources, and an index listed the paths of the others.
+        """
+        index = find_last_data(locate_config(self._config_file).resolve()) / f"{self._cluster_name}.paths"
+        sources_keys = {file_of_1_7: file_of_1_7.parent.name}
+        for line in (read_if_there(index) or b"").splitlines():
+            indexed_file = Path(os.fsdecode(line))
+            sources_keys[indexed_file] = indexed_file.parent.name
+        # The files of 1.6.0 don't say which sources they're from. Only builds that show last data had any.
+        if self._policy.shows_last_data:
+            for file_of_1_6 in _list_files_of_1_6(file_of_1_7, self._config_file, self._policy):
+                sources_keys[file_of_1_6] = self._sources_key
+
+        for old_file, sources_key in sources_keys.items():
+            facts = _read_outline(old_file)
+            if facts is None:  # it's missing or damaged
+                continue
+            new_file = self.locate(cluster_of(facts), sources_key)
+            make_private_folder(self._folder)
+            if not new_file.exists() or new_file.stat().st_mtime <= old_file.stat().st_mtime:  # the newer data wins
+                old_file.replace(new_file)
+            old_file.unlink(missing_ok=True)
+        index.unlink(missing_ok=True)
+
+
+def _list_files_of_1_6(file_of_1_7: Path, config_file: Path, policy: Policy) -> list[Path]:
+    """Return the other paths at which 1.6.0 may have saved the last data that 1.7.0 has in `file_of_1_7`."""
+    has_from_option = "sources" in read_overrides()
+    folders = [file_of_1_7.parent]
+    # A build of 1.6.0 named its folder after the site's output folder, whichever cluster it read. So a preview with
+    # --from leaves that file alone: it may be another cluster's. A server's folder hasn't changed since.
+    if not policy.last_data and (policy.stays_online or not has_from_option):
+        site_dir = policy.site_dir or str(read_config(config_file).get("site_dir") or "site")
+        folders.append(find_last_data(config_file.parent / site_dir))
+    names = [file_of_1_7.name]
+    if has_from_option:  # 1.6.0 didn't name the file after a cluster that --from had chosen
+        names.append("cluster.json")
+    files = []
+    for folder in folders:
+        files += [folder / name for name in names if folder / name != file_of_1_7]
+    return files
 
 
 def keep_last_data(
     live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
 ) -> FactSet:
-    """Add a cluster's live facts to its last data, and return them with that data for what can't be read now."""
+    """Complete a cluster's live facts from its last data where a reading failed, save the result, and return it."""
     return LastData(settings, config_file, policy).keep(live, warn)
 
 
 def make_private_folder(folder: Path) -> Path:
-    """Create a folder for the owner alone, and return it."""
+    """Create a folder that only the current user can open and that Git ignores, and return it."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     ignore_folder(folder)  # the cache may be inside a repository
     return folder
 
 
 def _read_outline(file: Path) -> FactSet | None:
-    """Return enough of a file to see what it has; None if it's missing or damaged."""
+    """Return a file's facts, with only the names of pods and Deployments for speed; None if missing or damaged."""
     try:
         return decode_snapshot(file.read_bytes(), str(file), Outline)
     except (SnapshotError, OSError):
@@ -250,81 +353,31 @@ def _read_outline(file: Path) -> FactSet | None:
 
 
 def _read_id(file: Path) -> str:
+    """Return the cluster ID from a file name of the form `NAME.SOURCES-ID.json`. It may be empty."""
     return file.stem.rpartition("-")[2]
 
 
-def _was_read_before(last: FactSet, successor: FactSet) -> bool:
-    """Return whether a cluster last answered before another one was installed."""
-    read_at = last.namespaces.origin.observed_at
-    installed_at = next((namespace.created_at for namespace in seen(successor.namespaces) if namespace.cluster), None)
-    return bool(read_at and installed_at and read_at <= installed_at)
+def _was_last_read_before_installation(former: FactSet, current: FactSet) -> bool:
+    """Return whether the `former` cluster was last read before the `current` one was installed; False if unknown."""
+    last_read_at = former.namespaces.origin.observed_at
+    # Only kube-system has the cluster's ID, and it's created when the cluster is installed.
+    kube_system = next((namespace for namespace in seen(current.namespaces) if namespace.cluster), None)
+    installed_at = kube_system.created_at if kube_system else None
+    return bool(last_read_at and installed_at and last_read_at <= installed_at)
 
 
 def _carry_track_record(live: FactSet, file: Path) -> FactSet:
-    """Return the facts with the file's track record if they have none, as `check` and `diff` don't read it."""
+    """Return the live facts with the track record from `file`, if they have a repository without a track record.
+
+    `check` and `diff` don't read past commits. If they erased the saved track record, a site would lack it once the
+    Git server goes down.
+    """
     repository = next(iter(seen(live.repository)), None)
     if repository is None or repository.track_record:
         return live
     try:
         track_record = find_track_record(read_snapshot(file))
-    except SnapshotError:
+    except SnapshotError:  # nothing was saved yet, or the file is damaged
         return live
     repository = replace(repository, track_record=track_record)
     return replace(live, repository=replace(live.repository, value=(repository,)))
-
-
-def _list_earlier_files(file: Path, config_file: Path, policy: Policy) -> list[Path]:
-    """Return where 1.6.0 kept the same data. Its builds went by the site's folder, whichever cluster they read."""
-    has_other_sources = "sources" in read_overrides()
-    folders = [file.parent]
-    if not policy.last_data and (policy.stays_online or not has_other_sources):
-        site_dir = policy.site_dir or str(read_config(config_file).get("site_dir") or "site")
-        folders.append(find_last_data(config_file.parent / site_dir))
-    names = (file.name, "cluster.json") if has_other_sources else (file.name,)
-    return [folder / name for folder in folders for name in names if folder / name != file]
-
-
-def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_loss: bool) -> FactSet:
-    """Return the live facts, with those of the first file of the same cluster for what can't be read now."""
-    asked = [reading for _, reading in readings(live)] + [kind.counts for kind in live.named_kinds]
-    if not any(map(find_shortfall, asked)):
-        return live
-    for file in files:
-        try:
-            last = read_snapshot(file)
-        except SnapshotError:
-            warn(f"{file}: the last data can't be read, and are replaced")
-            continue
-        if not is_other_cluster(last, live):
-            return _complete(live, last, accepts_loss=accepts_loss)
-    return live
-
-
-def _complete(live: FactSet, last: FactSet, *, accepts_loss: bool) -> FactSet:
-    """Replace whole readings only: the answer to a single query has no date of its own to show."""
-    # A reinstalled cluster refuses the old service account, but still says which kinds it lacks, such as Velero's.
-    # That would erase the old cluster's backups. So if nothing can be listed, every kind counts as unreadable.
-    lockout = find_shortfall(live.deployments) if lists_nothing(live) else None
-
-    def choose(reading: Reading[Any], recorded: Reading[Any]) -> Reading[Any]:
-        shortfall = find_shortfall(reading) or (lockout if reading.origin.source == "kubernetes" else None)
-        is_lost = not accepts_loss and _extent(reading) < _extent(recorded)
-        if shortfall and (is_lost or is_failure(shortfall)):
-            return stand_in(recorded, shortfall) or reading
-        return reading
-
-    replacements = {name: choose(reading, getattr(last, name)) for name, reading in readings(live)}
-    return replace(live, named_kinds=complete_named(live, last, choose), **replacements)
-
-
-def _extent(reading: Reading[Any]) -> int:
-    """Return how much was read, for comparing: nothing, some namespaces, or everything."""
-    if isinstance(reading.value, Missing):
-        return 0
-    return 1 if find_restriction(reading) else 2
-
-
-def find_volume() -> Path | None:
-    """Return the folder for the last site and the last data; None if the pod has no volume."""
-    folder = os.environ.get("KUBEFOLIO_VOLUME")
-    return Path(folder) if folder else None
