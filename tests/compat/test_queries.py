@@ -5,11 +5,12 @@ import runpy
 
 import pytest
 
+from kubefolio.api import measure_all, read_history
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.exporters import EXPORTERS
 from tests.comparisons import CASES
-from tests.compat.sites import ALIAS_KEY, SNAPSHOTS
+from tests.compat.sites import ALIAS_KEY, FOLDER, SNAPSHOTS
 from tests.rendering.pages.test_metrics import show
 
 OF_PARTLY_FAILED_BACKUP = {"backups.recovery_point@vaultwarden", "gap bounds"}
@@ -38,6 +39,19 @@ def test_every_stored_answer_still_counts(release):
 def test_the_charts_of_the_cluster_stay_in_cores_and_bytes(release):
     page = show(read_snapshot(SNAPSHOTS[release]))
     assert re.findall(r'data-unit="([^"]+)"', page)[:2] == ["CPU", "GiB"]
+
+
+def measure_gap(release):
+    past = read_history(FOLDER / release / "source/history.jsonl")
+    return measure_all(read_snapshot(SNAPSHOTS[release]), CATALOGUE, past)["backups.longest_gap@vaultwarden"]
+
+
+def test_a_gap_that_1_7_0_recorded_across_a_partly_failed_run_is_only_an_upper_bound():
+    between_the_runs = 86555 / 60
+    as_recorded = 116303 / 60
+    assert measure_gap("1.7.0").bounds == (between_the_runs, as_recorded)
+    assert measure_gap("1.7.0").text.startswith("at most")
+    assert measure_gap("1.8.0").bounds == (between_the_runs, between_the_runs)
 
 
 @pytest.mark.comparison

@@ -40,6 +40,13 @@ def backups(hours_ago, phase="Completed", ttl_h=720, schedule="nightly"):
         yield thing("velero.io/v2alpha1", "DataUpload", f"velero/{name}", source, status=status, labels=labels)
 
 
+def partial_backups(hours_ago):
+    """Yield Velero's backups that partly failed, but did copy the claim."""
+    for each in backups(hours_ago):
+        phase = "PartiallyFailed" if each["kind"] == "Backup" else "Completed"
+        yield each | {"status": each["status"] | {"phase": phase}}
+
+
 def synced(hours):
     (source,) = volsync()
     source["status"]["lastSyncTime"] = ago(hours=hours)
@@ -98,6 +105,38 @@ def test_gap_stays_when_its_backups_and_its_volume_are_gone():
     state = collect(*claim(), *backups([25, 97, 121]), hours_ago=24)
     assert measure(*claim(), *backups([1]), after=state)[GAP].value == 72 * 60
     assert is_under(measure(*claim("renamed", days=0), after=state)[GAP], 25) is False
+
+
+def test_gap_of_a_deleted_volume_stays_exact_although_a_partly_failed_run_copied_another():
+    runs = [*backups([25, 73]), *partial_backups([49])]
+    state = collect(*claim(), *claim("forgotten", days=4), *runs, hours_ago=24)
+    taken = measure(*claim(), *runs, *partial_backups([1]), after=state)[GAP]
+    assert taken.bounds == (72 * 60, 72 * 60)
+
+
+def forget_partial_copies(state):
+    """Return a state as 1.8.0 recorded it."""
+    return replace(state, backups={key: value for key, value in state.backups.items() if key != "partial_until"})
+
+
+def test_older_record_stays_exact_if_the_listed_backups_confirm_it():
+    runs = [*backups([25, 121, 145]), *partial_backups([49])]
+    state = forget_partial_copies(collect(*claim(), *runs, hours_ago=24))
+    assert measure(*claim(), *runs, *backups([1]), after=state)[GAP].bounds == (72 * 60, 72 * 60)
+
+
+def test_older_gap_stays_exact_if_no_partly_failed_run_can_be_in_it():
+    recent = [*backups([25, 73]), *partial_backups([49])]
+    state = forget_partial_copies(collect(*claim(), *recent, *backups([97, 169, 193]), hours_ago=24))
+    assert measure(*claim(), *recent, *backups([1]), after=state)[GAP].bounds == (72 * 60, 72 * 60)
+
+
+def test_overlooked_copy_keeps_its_gap_an_upper_bound_after_it_expires():
+    overlooking = collect(*claim(), *backups([49, 97]), hours_ago=48)
+    state = collect(*claim(), *backups([25, 49, 97]), *partial_backups([73]), hours_ago=24, after=overlooking)
+    taken = measure(*claim(), *backups([1, 25]), after=state)[GAP]
+    assert taken.bounds == (24 * 60, 48 * 60)
+    assert (is_under(taken, 25), is_under(taken, 49)) == (None, True)
 
 
 def test_new_volume_does_not_lengthen_the_gap():

@@ -79,14 +79,49 @@ def _read_gap(record: Values, day: date, suffix: str) -> Bounds:
     return Bounds(int(least) / 60, int(most) / 60) if least.isdecimal() and most.isdecimal() else Bounds(0, 0)
 
 
-def _record_gaps(record: Values, facts: FactSet, application: Application | None) -> list[Timeline | None]:
-    """Add the gaps since the last collection that knew every volume's backups, and return those of today."""
+def _write_gap(record: Values, day: date, suffix: str, minutes: Bounds) -> None:
+    record[f"{day} gap_s{suffix}"] = f"{round(minutes.low * 60)} {round(minutes.high * 60)}"
+
+
+def _doubt_interrupted_gaps(
+    record: Values, suffix: str, timelines: list[Timeline], last_seen_run: datetime | None, today: date
+) -> None:
+    """Make a recorded gap an upper bound if it may contain a copy that its collection overlooked.
+
+    Up to 1.7.0, a copy from a partly failed run ended no gap. The record doesn't name its release, so `partial_until`
+    notes the last such copy that was counted. Nor does it name a gap's volume, which may be gone, so the most stays.
+    """
+    partial_times = [time for timeline in timelines for time in timeline.partial_times]
+    counted_until = read_time(record, f"partial_until{suffix}")
+    record_latest(record, f"partial_until{suffix}", max(partial_times, default=None))
+    uncounted = [time for time in partial_times if not counted_until or time > counted_until]
+    overlooked = [time for time in uncounted if last_seen_run and time <= last_seen_run]
+    if not overlooked:
+        return
+    listed = [gap for timeline in timelines for gap in timeline.list_gaps(timeline.known_since, timeline.known_since)]
+    for age in range(DAYS):
+        day = today - timedelta(days=age)
+        recorded = _read_gap(record, day, suffix)
+        may_contain_copy = any(time.date() <= day <= (time + recorded.high * _MINUTE).date() for time in overlooked)
+        if recorded.low and may_contain_copy:
+            proven = max((gap.least / _MINUTE for gap in listed if gap.ended_at.date() == day), default=0)
+            _write_gap(record, day, suffix, Bounds(min(recorded.low, proven), recorded.high))
+
+
+def _record_gaps(
+    record: Values, recorded: Values | None, facts: FactSet, application: Application | None
+) -> list[Timeline | None]:
+    """Add the gaps since the last collection that knew every volume's backups, and return those of today.
+
+    `recorded` is the record as the last collection left it.
+    """
     now = _find_time(facts.volume_claims)
     timelines = _list_timelines(facts, application)
     known = [timeline for timeline in timelines if timeline]
     if not known or find_backups(facts).unread:
         return timelines
     suffix = _name_suffix(facts, application)
+    _doubt_interrupted_gaps(record, suffix, known, read_time(recorded or {}, LAST_RUN_AT), now.date())
     seen_at = read_time(record, f"gaps_until{suffix}")
     saved_then = read_time(record, f"saved_until{suffix}")
     gaps = []
@@ -98,9 +133,8 @@ def _record_gaps(record: Values, facts: FactSet, application: Application | None
     for gap in gaps:
         if now - gap.ended_at < _WINDOW:
             earlier = _read_gap(record, gap.ended_at.date(), suffix)
-            least_s = round(max(earlier.low * 60, gap.least.total_seconds()))
-            most_s = round(max(earlier.high * 60, gap.most.total_seconds()))
-            record[f"{gap.ended_at.date()} gap_s{suffix}"] = f"{least_s} {most_s}"
+            longest = Bounds(max(earlier.low, gap.least / _MINUTE), max(earlier.high, gap.most / _MINUTE))
+            _write_gap(record, gap.ended_at.date(), suffix, longest)
     record.setdefault(f"gaps_from{suffix}", max(timeline.known_since for timeline in known).isoformat())
     if all(timelines) and not facts.volume_claims.gap() and now >= (seen_at or now):
         record[f"gaps_until{suffix}"] = now.isoformat()
@@ -112,7 +146,7 @@ def record_recovery(facts: FactSet, recorded: Values | None, applications: Itera
     """Return the record of backups and restores, with the gaps of the cluster and of these applications."""
     record = record_restores(facts, recorded)
     for application in (None, *applications):
-        attempt(partial(_record_gaps, record, facts, application))
+        attempt(partial(_record_gaps, record, recorded, facts, application))
     return record
 
 
@@ -128,7 +162,7 @@ def _measure_gap(recorded: Values | None, facts: FactSet, application: Applicati
     """Return the longest gap; the most that it can have been, if backups may be missing from the lists."""
     now = _find_time(facts.volume_claims)
     record = dict(recorded or {})
-    timelines = _record_gaps(record, facts, application)
+    timelines = _record_gaps(record, recorded, facts, application)
     suffix = _name_suffix(facts, application)
     days = [_read_gap(record, now.date() - timedelta(days=age), suffix) for age in range(DAYS)]
     least = max(day.low for day in days)

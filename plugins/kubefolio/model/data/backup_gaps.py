@@ -37,6 +37,8 @@ class Timeline:
     created_at: datetime | None = None
     is_continuous: bool = False
     """Whether a database has archived its WAL since the last of `times`."""
+    partial_times: tuple[datetime, ...] = ()
+    """When a run that partly failed did copy it."""
 
     def list_gaps(self, after: datetime, saved_then: datetime) -> Iterator[Gap]:
         """Yield the gaps that ended after a moment at which everything until `saved_then` had a backup."""
@@ -68,14 +70,22 @@ def find_timeline(facts: FactSet, claim: VolumeClaim) -> Timeline | None:
     copies = _index_copies(facts).get((claim.namespace, claim.name), [])
     times = sorted({copy.last for copy in (*copies, *latest)})
     saved_until = max(copy.replays_until or copy.last for copy in latest)
+    partial_times = tuple(copy.last for copy in copies if copy.had_errors)
     if archived := [copy.replays_since for copy in latest if copy.replays_since]:
         start = min(archived)
         earlier = [time for time in times if time < start]
+        known_since = min(times[0], start)
         return Timeline(
-            (*earlier, start), saved_until, min(times[0], start), saved_until, created_at, is_continuous=True
+            (*earlier, start),
+            saved_until,
+            known_since,
+            saved_until,
+            created_at,
+            is_continuous=True,
+            partial_times=partial_times,
         )
 
     listed_since = [copy.listed_since for copy in copies if copy.listed_since]
     complete_since = max((copy.listed_since or copy.last for copy in copies), default=times[-1])
     known_since = max(listed_since, default=times[0])
-    return Timeline(tuple(times), saved_until, known_since, complete_since, created_at)
+    return Timeline(tuple(times), saved_until, known_since, complete_since, created_at, partial_times=partial_times)
