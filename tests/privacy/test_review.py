@@ -12,9 +12,9 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.rules import judge_names
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
-from kubefolio.privacy.names import in_repository
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.review import list_groups, make_decisions
+from kubefolio.privacy.text_groups import in_repository
 from tests.model.manifests import deployment, thing
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
 from tests.model.reach.test_git import read

@@ -13,7 +13,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.network import Service
 from kubefolio.privacy.aliases import Kind
 from kubefolio.privacy.decisions import Choice
-from kubefolio.privacy.redact import TextRedactor
+from kubefolio.privacy.redact_text import TextRedactor
 from tests.privacy import redactor
 from tests.scenarios.healthy import _route
 from tests.scenarios.objects import U, found, node

@@ -8,7 +8,7 @@ from kubefolio.privacy.commits import compile_marker
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.known import Known
 from kubefolio.privacy.names import Names
-from kubefolio.privacy.redact import TextRedactor
+from kubefolio.privacy.redact_text import TextRedactor
 from kubefolio.privacy.spans import replace_spans
 
 
@@ -46,5 +46,5 @@ class Texts(TextRedactor):
         """Return a name, with aliases for the parts that aren't approved."""
         return self._conceal_hidden(super().name(self._conceal_commits(text)))
 
-    def _tag(self, tag: str, show: Callable[[str], str]) -> str:
-        return super()._tag(self._conceal_commits(tag), show)
+    def _redact_tag(self, tag: str, replace_names: Callable[[str], str]) -> str:
+        return super()._redact_tag(self._conceal_commits(tag), replace_names)

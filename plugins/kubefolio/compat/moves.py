@@ -533,9 +533,12 @@ MOVED_NAMES = {
     "privacy.names": {
         "privacy.columns": "LONGEST_PRIVATE",
         "privacy.naming.vocabulary": "LONGEST is_well_known publishers",
+        "privacy.text_groups": "GROUPS PLACES WORKLOADS group_of in_repository",
     },
     "privacy.redact": {
         "compat.concealing": "Texts",
+        "privacy.redact_text": "Find ON_PAGE ROUNDS TAGGED URL_IN_TEXT WRAPPED",
+        "privacy.spans": "Span",
     },
     "privacy.gate": {
         "compat.gate": "scan_site",
