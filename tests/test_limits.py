@@ -15,6 +15,7 @@ from kubefolio.sources.prometheus import PrometheusSettings, connect
 GUIDE = (Path(__file__).parents[1] / "guide/docs/reference/options.md").read_text("utf-8")
 LIMITS = {
     "`history.jsonl`, in bytes": "pipeline.recording.history.MAX_HISTORY_BYTES",
+    "`snapshot.age`, unpacked, in bytes": "privacy.encryption.MAX_UNPACKED",
     "`claims.yml`, in bytes": "pipeline.own_pages.written.MAX_BYTES",
     "A dump, in bytes": "sources.kubernetes.dump_limits.MAX_FILE_BYTES",
     "YAML in a dump, in bytes": "sources.kubernetes.dump_limits.MAX_YAML_BYTES",

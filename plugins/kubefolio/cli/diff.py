@@ -7,6 +7,7 @@ import re
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -48,7 +49,8 @@ from kubefolio.pipeline.recording.history import read_example_history, skim_hist
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
-from kubefolio.privacy.aliases import KEY
+from kubefolio.privacy.aliases import KEY, explain_key
+from kubefolio.privacy.encryption import is_encrypted_with
 from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.scaffold.record import name_snapshot
@@ -333,6 +335,7 @@ def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None)
             continue
         except LockedSnapshotError as error:
             advice = f"Set {KEY}. Across a change of key, compare two dates instead"
+            advice = explain_key(settings.aliases, partial(is_encrypted_with, data)) or advice
             raise LockedSnapshotError(f"{commit}:{name}: needs the alias key of that commit. {advice}") from error
     command = f"git log -- {shlex.quote(file.name)}"
     raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: {command}")

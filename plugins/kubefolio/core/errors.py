@@ -25,6 +25,14 @@ class SettingsError(KubefolioError):
     """An option is unknown, misspelt, or conflicts with another."""
 
 
+class MissingPackageError(SettingsError):
+    """This environment lacks a package. The command line adds how to install it, which depends on the installer."""
+
+    def __init__(self, message: str, package: str = "") -> None:
+        super().__init__(message)
+        self.package = package
+
+
 class SourceError(KubefolioError):
     """A source can't be read at all.
 
@@ -43,6 +51,10 @@ class SnapshotError(KubefolioError):
 
 class LockedSnapshotError(SnapshotError):
     """A snapshot is encrypted, and its key isn't here."""
+
+
+class DamagedSnapshotError(SnapshotError):
+    """A snapshot is encrypted, and some of its bytes are missing or have changed."""
 
 
 class LedgerError(KubefolioError):

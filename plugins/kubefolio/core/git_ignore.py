@@ -1,5 +1,9 @@
-"""Tell Git what nobody should commit, and how to merge the history, without editing a file of the site."""
+"""Tell Git what nobody should commit, how to merge the history, and which file it must not convert.
 
+Only the last needs a line in a file of the site, because it has to hold in every clone.
+"""
+
+import os
 import re
 import sys
 from contextlib import suppress
@@ -7,7 +11,7 @@ from functools import partialmethod
 from importlib.machinery import SourceFileLoader
 from pathlib import Path
 
-from kubefolio.core.files import package_path, write_whole
+from kubefolio.core.files import package_path, write_together, write_whole
 from kubefolio.core.programs import run
 
 _EVERYTHING = b"*\n"
@@ -37,16 +41,53 @@ def exclude_from_git(path: Path) -> None:
 def merge_by_union(file: Path) -> None:
     """Make Git keep both sides' lines of a file when this clone merges it, unless an attribute says how already."""
     file = file.resolve()
-    if run("git", "-C", str(file.parent), "check-attr", "merge", "--", file.name).endswith("unspecified"):
+    if _read_attribute(file, "merge") == "unspecified":
         _add_local_rule(file.parent, file.name, "attributes", " merge=union")
+
+
+def converts_line_ends(file: Path) -> bool:
+    """Return whether attributes make Git treat a file as text. With `text=auto`, it sees that one is binary."""
+    text = _read_attribute(file, "text")
+    return text == "set" or (text == "unspecified" and _read_attribute(file, "eol") in ("lf", "crlf"))
+
+
+def keep_line_ends(file: Path) -> None:
+    """Add a line to the `.gitattributes` beside a file, unless Git's attributes call that file binary already.
+
+    There, and as the last line, it wins over the owner's other lines and over `core.autocrlf`.
+    """
+    file = file.resolve()
+    # This user's own attributes don't hold in other clones.
+    if _read_attribute(file, "text", "-c", f"core.attributesFile={os.devnull}") == "unset":
+        return
+    attributes = file.with_name(".gitattributes")
+    rule = _spell_rule(file.name, " -text")
+    content = attributes.read_bytes() if attributes.exists() else b""
+    if content.splitlines()[-1:] == [rule]:  # there's no repository yet
+        return
+    line_end = b"\r\n" if b"\r\n" in content else b"\n"
+    if content and not content.endswith(b"\n"):
+        content += line_end
+    write_together({attributes: content + rule + line_end})
+
+
+def _read_attribute(file: Path, attribute: str, *options: str) -> str:
+    """Return `set`, `unset`, `unspecified` or a value; nothing outside a repository."""
+    answer = run("git", "-C", str(file.parent), *options, "check-attr", attribute, "--", file.name)
+    return answer.rpartition(": ")[2]
+
+
+def _spell_rule(path: str, attribute: str) -> bytes:
+    """Return a line for Git that's about exactly this path."""
+    pattern = re.sub(r"[][*?\\]", r"\\\g<0>", f"/{path}").replace(" ", "[[:space:]]")
+    return f"{pattern}{attribute}".encode(errors="surrogateescape")
 
 
 def _add_local_rule(folder: Path, name: str, rules: str, attribute: str) -> None:
     """Add a line about a path below a folder to the repository's `info/exclude` or `info/attributes`."""
     answer = run("git", "-C", str(folder), "rev-parse", "--git-path", f"info/{rules}", "--show-prefix")
     path, _, prefix = answer.partition("\n")
-    pattern = re.sub(r"[][*?\\]", r"\\\g<0>", f"/{prefix}{name}").replace(" ", "[[:space:]]")
-    rule = f"{pattern}{attribute}".encode(errors="surrogateescape")
+    rule = _spell_rule(f"{prefix}{name}", attribute)
     file = folder / path
     with suppress(OSError):  # a read-only clone, or no Git: nothing is committed there
         lines = file.read_bytes().splitlines() if file.exists() else []

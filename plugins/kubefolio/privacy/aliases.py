@@ -18,6 +18,7 @@ from kubefolio.core.files import create_whole, home_folder, write_whole
 from kubefolio.core.git_ignore import exclude_from_git
 from kubefolio.core.terminal import plain
 from kubefolio.core.text import TextError, decode
+from kubefolio.privacy.key_mistakes import explain_mishandled_key, explain_placeholder, was_decoded_from_base64
 
 Kind = Literal["address", "domain", "git", "hidden", "host", "mail", "name", "node", "registry", "secret", "value"]
 """The kind of a private value, with which its alias begins."""
@@ -111,8 +112,42 @@ def data_folder() -> Path:
 
 def _read_variable(settings: AliasSettings, name: str = KEY) -> str:
     """Return the value of KEY or KEY_FILE, or of the owner's variable in its place."""
+    return os.environ.get(_choose_variable(settings, name), "")
+
+
+def _choose_variable(settings: AliasSettings, name: str = KEY) -> str:
     own_name = name.replace(KEY, settings.key_env or KEY)
-    return os.environ.get(own_name) or os.environ.get(name, "")
+    return own_name if os.environ.get(own_name) else name
+
+
+def locate_key(settings: AliasSettings) -> str:
+    """Return the variable or the file that the key is read from, for a message."""
+    return _choose_variable(settings) if _read_variable(settings).strip() else str(key_path(settings))
+
+
+def explain_key(settings: AliasSettings, fits: Callable[[bytes], bool]) -> str:
+    """Return how this computer's key was mishandled, so that it doesn't fit; else nothing. This never creates one."""
+    mistake = ""
+    if has_key(settings):
+        mistake = explain_mishandled_key(read_key(settings, lambda _: None), locate_key(settings), fits)
+    return mistake or explain_missing_file(settings)
+
+
+def explain_missing_file(settings: AliasSettings) -> str:
+    """Return what to do if the key should be in KEY_FILE, which names no file; else nothing.
+
+    The variable's value isn't shown, because it may be the key itself.
+    """
+    mounted = _read_variable(settings, KEY_FILE)
+    if not mounted or _read_variable(settings).strip() or os.path.exists(mounted):  # noqa: PTH110  # never raises
+        return ""
+    advice = f"Mount the key there, correct that path, or set the secret {KEY} to the key itself"
+    return f"{_choose_variable(settings, KEY_FILE)} names a file that doesn't exist. {advice}"
+
+
+def has_fingerprint(fingerprint: str, key: bytes) -> bool:
+    """Return whether this is the key that `public.yml` was reviewed with."""
+    return Aliases(key, {}).identify_key() == fingerprint
 
 
 def has_key(settings: AliasSettings) -> bool:
@@ -131,12 +166,12 @@ def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
     If there can be no file, as in a container without a home, the key is only for this build, and `warn` says so.
     """
     if text := _read_variable(settings).strip():
-        return _checked(text, f"the environment variable {KEY}")
+        return _checked(text, f"the environment variable {locate_key(settings)}")
     path = key_path(settings)
     try:
         if not path.exists():
             _make_key(path)
-        return _checked(decode(path.read_bytes()).strip(), str(path))
+        return _read_key_file(path)
     except (OSError, TextError) as error:
         why = (error.strerror or "") if isinstance(error, OSError) else "it isn't text"
         if settings.key_file or path.exists():
@@ -145,11 +180,26 @@ def read_key(settings: AliasSettings, warn: Callable[[str], None]) -> bytes:
     return secrets.token_bytes(32)
 
 
+def _read_key_file(path: Path) -> bytes:
+    data = path.read_bytes()
+    try:
+        return _checked(decode(data).strip(), str(path))
+    except TextError as error:
+        if not was_decoded_from_base64(data):
+            raise
+        advice = "In its Secret, put the key under stringData instead of data"
+        raise SettingsError(f"{path}: the alias key was decoded as if it were base64. {advice}") from error
+
+
 def _checked(text: str, where: str) -> bytes:
     if len(text) < MIN_KEY_CHARACTERS:
         advice = "Put your whole key there, or remove it to get a new one"
-        raise SettingsError(f"{where}: the alias key must have at least {MIN_KEY_CHARACTERS} characters. {advice}")
-    return text.encode()
+        too_short = f"{where}: the alias key must have at least {MIN_KEY_CHARACTERS} characters. {advice}"
+        raise SettingsError(explain_placeholder(text, where) or too_short)
+    try:
+        return text.encode()
+    except UnicodeEncodeError as error:
+        raise SettingsError(f"{where}: the alias key isn't text. Put the content of your key's file there") from error
 
 
 def _make_key(path: Path) -> None:
@@ -177,7 +227,7 @@ def key_path(settings: AliasSettings) -> Path:
     """Return the path of the key file: the one in the settings, a mounted one if that is missing, or the default."""
     mounted = _read_variable(settings, KEY_FILE)
     has_own = settings.key_file and os.path.exists(settings.key_file)  # noqa: PTH110  # never raises
-    if not has_own and mounted and Path(mounted).exists():
+    if not has_own and mounted and os.path.exists(mounted):  # noqa: PTH110
         return Path(mounted)
     return Path(settings.key_file) if settings.key_file else data_folder() / "alias-key"
 

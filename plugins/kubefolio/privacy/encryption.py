@@ -5,13 +5,32 @@ import hashlib
 import re
 import zlib
 from importlib import import_module
+from io import BytesIO
 from types import ModuleType
 
-from kubefolio.core.errors import LockedSnapshotError, SettingsError, SnapshotError
+from kubefolio.core.errors import (
+    DamagedSnapshotError,
+    LockedSnapshotError,
+    MissingPackageError,
+    SettingsError,
+    SnapshotError,
+)
 from kubefolio.privacy.aliases import KEY
+from kubefolio.privacy.file_damage import TO_RESTORE, refuse_mishandled_file
+from kubefolio.privacy.key_mistakes import explain_mishandled_key
 
 AGE_HEADER = b"age-encryption.org/"
 TO_CHANGE_KEY = "For a new key, name the old one or your aliases.json: kubefolio review --old-key FILE"
+MAX_UNPACKED = 512 * 2**20
+"""Twice what 10,000 applications take with a week of their metrics, and half of a pod's default memory."""
+_TOO_LARGE = (
+    f"more than {MAX_UNPACKED // 2**20} MiB, which is the limit for an encrypted snapshot. "
+    "Save fewer objects or metrics, or build the site in the cluster: kubefolio init --deploy argocd"
+)
+_BLOCK = 2**20
+_OTHER_KEY = "No matching keys"
+"""pyrage has one class for all errors, so only this text tells a wrong key from a damaged file."""
+_PLATFORMS_WITH_WHEEL = re.compile(r"manylinux_2_17_(x86_64|aarch64)|macosx_.*|win_amd64")
 _GENERATED_KEY = re.compile(rb"[0-9a-fA-F]{64}")
 _FEWEST_DISTINCT_DIGITS = 10
 """One random key in a trillion has fewer."""
@@ -20,18 +39,28 @@ _BECH32_ALPHABET = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 _BECH32_GENERATORS = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
 
 
-def refuse_weak_key(key: bytes) -> None:
-    """Refuse a key that a person may have made up. Anyone with an encrypted file can try keys without a limit."""
-    if not _GENERATED_KEY.fullmatch(key) or len(set(key)) < _FEWEST_DISTINCT_DIGITS:
-        raise SettingsError(
-            "The alias key is too weak to encrypt with: it must be 64 random hex digits. "
-            f"Move it to another FILE, unset {KEY}, and get a new one: kubefolio review --old-key FILE"
-        )
+def refuse_weak_key(key: bytes, where: str = "") -> None:
+    """Refuse a key that a person may have made up. Anyone with an encrypted file can try keys without a limit.
+
+    `where` names the key's variable or file.
+    """
+    if _is_strong(key):
+        return
+    advice = f"it to another FILE, unset {KEY}, and get a new one: kubefolio review --old-key FILE"
+    if mistake := explain_mishandled_key(key, where, _is_strong):
+        raise SettingsError(f"{mistake}.\nIf your site really uses the key as it is, move {advice}")
+    raise SettingsError(f"The alias key is too weak to encrypt with: it must be 64 random hex digits. Move {advice}")
 
 
-def encrypt(data: bytes, key: bytes) -> bytes:
-    """Return data that only this alias key opens."""
+def _is_strong(key: bytes) -> bool:
+    return bool(_GENERATED_KEY.fullmatch(key)) and len(set(key)) >= _FEWEST_DISTINCT_DIGITS
+
+
+def encrypt(data: bytes, key: bytes, name: str = "snapshot") -> bytes:
+    """Return data that only this alias key opens, or raise a SnapshotError if it's too large to be opened again."""
     refuse_weak_key(key)
+    if len(data) > MAX_UNPACKED:
+        raise SnapshotError(f"{name}: isn't saved, because it would unpack to {_TOO_LARGE}")
     age = _import_age()
     recipient = age.x25519.Identity.from_str(derive_identity(key)).to_public()
     return bytes(age.encrypt(gzip.compress(data, mtime=0), [recipient]))
@@ -40,15 +69,36 @@ def encrypt(data: bytes, key: bytes) -> bytes:
 def decrypt(data: bytes, key: bytes, name: str) -> bytes:
     """Return what was encrypted, or raise a SnapshotError that begins with `name`."""
     age = _import_age()
+    refuse_mishandled_file(data, name)
     identity = age.x25519.Identity.from_str(derive_identity(key))
     try:
-        return gzip.decompress(age.decrypt(data, [identity]))
+        return _unpack(age.decrypt(data, [identity]), name)
     except (age.DecryptError, OSError, EOFError, zlib.error) as error:
-        if "No matching keys" in str(error):  # pyrage has one class for all errors
+        if _OTHER_KEY in str(error):
             advice = f"Set {KEY} to that key. {TO_CHANGE_KEY}"
             raise LockedSnapshotError(f"{name}: was encrypted with another alias key. {advice}") from error
-        advice = "Restore it from Git, or replace it: kubefolio snapshot --accept-loss"
-        raise SnapshotError(f"{name}: is damaged. {advice}") from error
+        raise DamagedSnapshotError(f"{name}: is cut off, or was changed after it was saved. {TO_RESTORE}") from error
+
+
+def is_encrypted_with(data: bytes, key: bytes) -> bool:
+    """Return whether a file's header is for this key. The rest of the file may be damaged."""
+    age = _import_age()
+    try:
+        age.decrypt(data[:_BLOCK], [age.x25519.Identity.from_str(derive_identity(key))])
+    except (age.DecryptError, OSError) as error:
+        return _OTHER_KEY not in str(error)
+    return True
+
+
+def _unpack(packed: bytes, name: str) -> bytes:
+    """Unpack gzip block by block, so that it stops at the limit, and the text is in memory only once."""
+    unpacked = BytesIO()
+    with gzip.open(BytesIO(packed)) as file:
+        while block := file.read(_BLOCK):
+            if unpacked.tell() + len(block) > MAX_UNPACKED:
+                raise SnapshotError(f"{name}: unpacks to {_TOO_LARGE}")
+            unpacked.write(block)
+    return unpacked.getvalue()
 
 
 def derive_identity(key: bytes) -> str:
@@ -78,10 +128,23 @@ def _split_into_words(number: int, count: int) -> list[int]:
     return [number >> 5 * position & 31 for position in reversed(range(count))]
 
 
+def require_age() -> None:
+    """Raise MissingPackageError if nothing can be encrypted or decrypted here."""
+    _import_age()
+
+
 def _import_age() -> ModuleType:
-    """Return pyrage, which is only installed with kubefolio where it surely has a wheel."""
+    """Return pyrage, which is only installed with kubefolio on the processors for which it has a wheel."""
     try:
         return import_module("pyrage")
     except ImportError as error:
-        advice = "Add it to kubefolio's environment, as in: pip install pyrage"
-        raise SettingsError(f"An encrypted snapshot needs the package pyrage. {advice}") from error
+        text = "An encrypted snapshot needs the package pyrage, which kubefolio's environment doesn't have."
+        if not _has_wheel():
+            text += " It has no wheel for this system, so install Rust first, which compiles it."
+        raise MissingPackageError(text, "pyrage") from error
+
+
+def _has_wheel() -> bool:
+    from packaging.tags import sys_tags  # noqa: PLC0415  # slow, and rarely needed
+
+    return any(tag.abi == "abi3" and _PLATFORMS_WITH_WHEEL.fullmatch(tag.platform) for tag in sys_tags())

@@ -1,29 +1,38 @@
 """`public.yml` lists private names by their aliases. Without the right key they match nothing, so we stop."""
 
 from collections.abc import Callable, Collection, Mapping
+from functools import partial
 
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.privacy.aliases import ALIAS, KEY
+from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, AliasSettings, explain_key, has_fingerprint
 from kubefolio.privacy.decisions import FILE
-from kubefolio.privacy.names import Names, as_listed
+from kubefolio.privacy.names import Names, as_listed, key_of
 
 
-def check_key(names: Names, shown: Collection[FactSet], table: Mapping[str, str], warn: Callable[[str], None]) -> None:
+def check_key(
+    names: Names,
+    shown: Collection[FactSet],
+    table: Mapping[str, str],
+    warn: Callable[[str], None],
+    aliases: AliasSettings | None = None,
+) -> None:
     """Stop unless each private name can be recognised, or is out of these facts already.
 
-    `table` is the owner's table of aliases, which may be empty.
+    `table` is the owner's table of aliases, which may be empty. `aliases` says where the key is.
 
     Raises:
         SettingsError: a name under `alias` or `hide` could be published.
     """
     if not names.private_aliases or _has_right_key(names, table):
         return
+    mistake = explain_key(aliases, partial(_fits, names)) if aliases else ""
     if any(facts.edition == "private" for facts in shown):
-        raise SettingsError(describe_other_key(names))
+        not_found = f"{_count_names(len(names.private_aliases))} in {FILE} can't be found"
+        raise SettingsError(f"{mistake}.\nUntil then, {not_found}" if mistake else describe_other_key(names))
     for facts in shown or (FactSet(),):
-        _check_snapshot(names, facts, warn)
+        _check_snapshot(names, facts, warn, mistake)
 
 
 def describe_other_key(names: Names) -> str:
@@ -42,10 +51,12 @@ def describe_other_key(names: Names) -> str:
     )
 
 
-def describe_changed_key(names: Names | None) -> str:
+def describe_changed_key(names: Names | None, aliases: AliasSettings | None = None) -> str:
     """Return what to do if the names were reviewed with another key, so that all aliases differ; else nothing."""
     if not names or names.decisions.key in ("", names.key):
         return ""
+    if aliases and (mistake := explain_key(aliases, partial(_fits, names))):
+        return mistake
     return (
         f"{FILE} was reviewed with another alias key, so aliases differ on this computer. Copy "
         f"~/.local/share/kubefolio/alias-key from the other one, or set {KEY}. If that key is lost: kubefolio review"
@@ -59,20 +70,33 @@ def _has_right_key(names: Names, table: Mapping[str, str]) -> bool:
     recorded = {name: as_listed(alias) for alias, name in table.items() if as_listed(alias) in names.private_aliases}
     if recorded:
         return all(names.alias_of(name) == alias for name, alias in recorded.items())
+    return any(names.alias_of(name) in names.private_aliases for name in _list_real_names(names))
+
+
+def _fits(names: Names, key: bytes) -> bool:
+    """Return whether `public.yml` was written with this key, which needn't be the one that `names` has."""
+    if names.decisions.key:
+        return has_fingerprint(names.decisions.key, key)
+    aliases = Aliases(key, {})
+    return any(aliases.code(key_of(name)) in names.private_aliases for name in _list_real_names(names))
+
+
+def _list_real_names(names: Names) -> list[str]:
     candidates = (*names.own, *names.found["workloads"], *names.found["objects"], *names.found["nodes"])
-    return any(names.alias_of(name) in names.private_aliases for name in candidates if not ALIAS.fullmatch(name))
+    return [name for name in candidates if not ALIAS.fullmatch(name)]
 
 
-def _check_snapshot(names: Names, facts: FactSet, warn: Callable[[str], None]) -> None:
+def _check_snapshot(names: Names, facts: FactSet, warn: Callable[[str], None], mistake: str) -> None:
     """Stop if a name was taken back after this public snapshot was saved."""
     pending = names.private_aliases.difference(facts.withheld or ())
     if pending:
         pending -= set(map(as_listed, ALIAS.findall(encode_snapshot(facts).decode())))
     if not pending:
         return
+    advice = mistake or f"Set {KEY}, or where the key is, run: kubefolio snapshot"
     message = (
         f"{FILE} has {_count_names(len(pending))} that the snapshot or the history may still show, and its alias key "
-        f"isn't here. Set {KEY}, or where the key is, run: kubefolio snapshot"
+        f"isn't here. {advice}"
     )
     # An older snapshot doesn't say what it withholds. A name that's no longer listed under `publish` is safe in it.
     choice = names.decisions.names

@@ -91,7 +91,7 @@ def build_starter(answers: Answers) -> dict[str, str]:
     files["mkdocs.yml"] = Template(files["mkdocs.yml"]).substitute(as_yaml, exposure=_write_exposure(answers.exposure))
     files[POST] = files[POST].replace("$today", datetime.now(UTC).date().isoformat())
     files[".gitignore"] = files.pop("gitignore.txt")  # Git and the wheel's builder would apply a real one
-    files[".gitattributes"] = "/history.jsonl merge=union\n"
+    files[".gitattributes"] = "/history.jsonl merge=union\n/snapshot.age -text\n"
     return files
 
 

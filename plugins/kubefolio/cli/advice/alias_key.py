@@ -1,19 +1,32 @@
-"""What `doctor` says on a computer that lacks the alias key of a site."""
+"""What commands say on a computer that lacks the alias key of a site."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 from kubefolio.cli.terminal.finding import Finding
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import LockedSnapshotError, SnapshotError
+from kubefolio.core.errors import LockedSnapshotError, MissingPackageError, SettingsError, SnapshotError
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.reading.collected import open_newest
-from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, has_key, key_path, read_key
+from kubefolio.pipeline.reading.collected import open_newest, read_encrypted
+from kubefolio.privacy.aliases import (
+    ALIAS,
+    KEY,
+    explain_key,
+    explain_missing_file,
+    has_fingerprint,
+    has_key,
+    key_path,
+    locate_key,
+    read_key,
+)
 from kubefolio.privacy.decisions import FILE
+from kubefolio.privacy.encryption import is_encrypted_with
+from kubefolio.privacy.key_mistakes import explain_placeholder
 from kubefolio.scaffold.pipelines import list_snapshots
 
 _IF_LOST = "If it's lost, name your old aliases.json: kubefolio review --old-key FILE"
@@ -24,14 +37,43 @@ def examine_key(settings: Settings) -> Iterator[Finding]:
     path = key_path(settings.aliases)
     if not has_key(settings.aliases):
         if file := _find_keyed_file(settings):
-            text = f"this computer lacks the alias key that {file} was made with.\nPut your copy in {path}"
-            yield Finding("error", f"{text}, or set {KEY} to it.\n{_IF_LOST}", "Key")
+            step = explain_missing_file(settings.aliases) or f"Put your copy in {path}, or set {KEY} to it"
+            text = f"this computer lacks the alias key that {file} was made with.\n{step}"
+            yield Finding("error", f"{text}.\n{_IF_LOST}", "Key")
     elif file := _find_file_of_other_key(settings, read_key(settings.aliases, ignore)):
+        if mistake := explain_key(settings.aliases, partial(_was_made_with, settings, file)):
+            yield Finding("error", f"the alias key doesn't fit {file}.\n{mistake}", "Key")
+            return
         step = f"Move {path} away, in case another site needs it, and put your copy there"
         if os.environ.get(KEY, "").strip():
             step = f"Set {KEY} to your copy"
         text = f"this computer has another alias key than {file} was made with.\n{step}"
         yield Finding("error", f"{text}.\n{_IF_LOST}", "Key")
+
+
+def refuse_mishandled_key(settings: Settings) -> None:
+    """Stop before a review takes a mishandled key for a new one, which would change all of the site's aliases."""
+    fits = partial(has_fingerprint, settings.decisions.key)
+    if not (settings.decisions.key and has_key(settings.aliases)) or fits(read_key(settings.aliases, ignore)):
+        return
+    if mistake := explain_key(settings.aliases, fits):
+        raise SettingsError(f"{mistake}.\nTo change to this key as it is, delete the line 'key' in {FILE}")
+
+
+def warn_of_placeholder(settings: Settings) -> Iterator[Finding]:
+    """Yield a warning if the key is an unexpanded variable. That works as a key, but anyone can guess it."""
+    if not has_key(settings.aliases):
+        return
+    text = read_key(settings.aliases, ignore).decode()
+    if mistake := explain_placeholder(text, locate_key(settings.aliases)):
+        step = "If the site was reviewed with that text, save it in a FILE, and run: kubefolio review --old-key FILE"
+        yield Finding("warning", f"anyone could guess the alias key.\n{mistake}.\n{step}", "Key")
+
+
+def _was_made_with(settings: Settings, file: str, key: bytes) -> bool:
+    if file == FILE:
+        return has_fingerprint(settings.decisions.key, key)
+    return is_encrypted_with(read_encrypted(Path(file)), key)
 
 
 def _find_keyed_file(settings: Settings) -> str:
@@ -45,7 +87,7 @@ def _find_keyed_file(settings: Settings) -> str:
 def _find_file_of_other_key(settings: Settings, key: bytes) -> str:
     """Return a file that shows that this isn't the site's key. Some of several clusters may have keys of their own."""
     if fingerprint := settings.decisions.key:
-        return "" if fingerprint == Aliases(key, {}).identify_key() else FILE
+        return "" if has_fingerprint(fingerprint, key) else FILE
     locked_by_file = dict(_try_snapshots(settings))
     return next(iter(locked_by_file), "") if all(locked_by_file.values()) else ""
 
@@ -58,7 +100,7 @@ def _try_snapshots(settings: Settings) -> Iterator[tuple[str, bool]]:
             open_newest(Path(file), settings.aliases)
         except LockedSnapshotError:
             yield file, True
-        except SnapshotError:  # it's missing or damaged, which another step says
+        except (SnapshotError, MissingPackageError):  # it's missing or damaged, or pyrage is, which another step says
             continue
         else:
             yield file, False

@@ -38,7 +38,7 @@ from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
-from kubefolio.core.git_ignore import exclude_from_git
+from kubefolio.core.git_ignore import exclude_from_git, keep_line_ends
 from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -169,7 +169,7 @@ def add_deploy(
         changes.refreshed.extend(_update_roles(settings, new_files=[*changes.added, *collector_files]))
 
     snapshot_findings = remove_plain() if encrypts else []
-    exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))  # the next step is `git add .`
+    _prepare_git(settings)
     if uses_chart or collects:
         _save_own_names(settings)
 
@@ -183,6 +183,14 @@ def add_deploy(
         about_collector += mention_collector(way, settings, snapshot)
     recipe = list(show_recipe(settings)) if way == "own" else []
     return [_summarize(way, changes, settings), *snapshot_findings, *about_collector, *warnings, *recipe]
+
+
+def _prepare_git(settings: Settings) -> None:
+    """Tell Git what to leave out and what not to convert, since the next step is `git add .`."""
+    exclude_from_git(Path(str(read_config(CONFIG).get("site_dir") or "site")))
+    for _, file, _ in list_snapshots(settings):
+        if is_encrypted(file):  # even before it's there: it may be copied from a collector's branch
+            keep_line_ends(Path(file))
 
 
 def _add_second_release(way: str, target: Target, *, is_wanted: bool) -> list[str]:

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 from itertools import chain
 from pathlib import Path
 
@@ -18,6 +19,7 @@ from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
 from kubefolio.core.errors import SettingsError, SnapshotError
 from kubefolio.core.files import write_together
+from kubefolio.core.git_ignore import keep_line_ends
 from kubefolio.core.programs import run
 from kubefolio.core.text import read_text
 from kubefolio.facts.factset import FactSet
@@ -39,14 +41,17 @@ from kubefolio.privacy.aliases import (
     LENGTH,
     Aliases,
     AliasSettings,
+    has_fingerprint,
     has_key,
+    locate_key,
     read_key,
     read_table,
     table_path,
     write_table,
 )
 from kubefolio.privacy.decisions import FILE
-from kubefolio.privacy.encryption import decrypt, encrypt, refuse_weak_key
+from kubefolio.privacy.encryption import decrypt, encrypt, is_encrypted_with, refuse_weak_key
+from kubefolio.privacy.key_mistakes import explain_mishandled_key
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import key_of
 from kubefolio.privacy.redact import Redactor
@@ -109,6 +114,8 @@ def change_key(old_file: Path) -> list[Finding]:
         files.update(_translate_data(cluster, translation))
     write_table({translation.apply(alias): name for alias, name in table.items()}, table_path(settings.aliases))
     write_together(files)
+    for file in filter(is_encrypted, files):
+        keep_line_ends(file)
 
     notices += _list_losses(clusters, has_old_key=bool(old_key))
     step = "kubefolio snapshot" if Path(name_snapshot()).exists() else "kubefolio build"
@@ -133,21 +140,37 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
 
 def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices: list[str]) -> bytes:
     """Return this computer's key, which is created if there's none. Refuse keys that don't fit the site."""
-    reviewed_with = settings.decisions.key
     if has_key(settings.aliases):
         key = read_key(settings.aliases, ignore)
-        if key == old_key or Aliases(key, {}).identify_key() == reviewed_with:
+        if key == old_key or has_fingerprint(settings.decisions.key, key):
             raise SettingsError(
                 f"{FILE} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
                 "To replace a snapshot of an earlier key: kubefolio snapshot --accept-loss"
             )
-    if old_key and reviewed_with not in ("", Aliases(old_key, {}).identify_key()):
-        raise SettingsError(f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file")
+    if old_key:
+        _refuse_wrong_old_key(settings, old_file, old_key)
     key = read_key(settings.aliases, notices.append)
     if not has_key(settings.aliases):
         raise SettingsError(notices[-1])
-    refuse_weak_key(key)
+    refuse_weak_key(key, locate_key(settings.aliases))
     return key
+
+
+def _refuse_wrong_old_key(settings: Settings, old_file: Path, old_key: bytes) -> None:
+    """Refuse a key that `public.yml` wasn't reviewed with. If that has no fingerprint, a snapshot may tell."""
+    if reviewed_with := settings.decisions.key:
+        fits = partial(has_fingerprint, reviewed_with)
+        if not fits(old_key):
+            other_file = f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file"
+            raise SettingsError(explain_mishandled_key(old_key, str(old_file), fits) or other_file)
+        return
+    for file in filter(Path.is_file, _list_encrypted(settings)):
+        if mistake := explain_mishandled_key(old_key, str(old_file), partial(is_encrypted_with, file.read_bytes())):
+            raise SettingsError(mistake)
+
+
+def _list_encrypted(settings: Settings) -> list[Path]:
+    return [Path(name) for name in {settings.snapshot or "", name_snapshot()} if is_encrypted(name)]
 
 
 def _learn_names(settings: Settings, translation: _Translation, in_table: Iterable[str]) -> None:
@@ -212,7 +235,7 @@ def _translate_data(settings: Settings, translation: _Translation) -> Iterator[t
     for file in filter(Path.is_file, (history, locate_private(history))):
         lines = decode_lines(translation.apply(read_text(file)).encode(), str(file))
         yield file, encode_lines(lines, file.read_bytes())
-    for name in filter(is_encrypted, {settings.snapshot or "", name_snapshot()}):
+    for file in _list_encrypted(settings):
         with suppress(FileNotFoundError, SnapshotError):  # the next `kubefolio snapshot` says what to do
-            text = decrypt(Path(name).read_bytes(), translation.old_key, name).decode()
-            yield Path(name).resolve(), encrypt(translation.apply(text).encode(), translation.new_key)
+            text = decrypt(file.read_bytes(), translation.old_key, str(file)).decode()
+            yield file.resolve(), encrypt(translation.apply(text).encode(), translation.new_key)

@@ -44,6 +44,11 @@ def name_installer(packages: Sequence[str]) -> list[str]:
     return [*uv, "pip", "install", "--python", sys.executable, *packages]
 
 
+def name_remedy(packages: Sequence[str], *command: str) -> list[str]:
+    """Return the command that adds packages. With uvx, that's kubefolio's `command` again, together with them."""
+    return [*name_program(packages), *command] if is_temporary() else name_installer(packages)
+
+
 def _list_with_options(packages: Sequence[str]) -> list[str]:
     """Return uv's options for new packages, and for those added earlier: it would remove what isn't named again."""
     options = []

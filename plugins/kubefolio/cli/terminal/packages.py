@@ -13,7 +13,7 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.installation import is_temporary, name_installer, name_program
+from kubefolio.cli.terminal.installation import is_temporary, name_remedy
 from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.core.terminal import plain
@@ -30,7 +30,7 @@ def find_missing_here(engine: str) -> dict[str, list[str]]:
 
 def describe_missing(missing: Mapping[str, list[str]], command: str) -> str:
     """Return what's missing, and the one command that adds it. With uvx, that's kubefolio's `command` again."""
-    return f"{_summarise(missing)}\nType: {shlex.join(_name_remedy(missing, command))}"
+    return f"{_summarise(missing)}\nType: {shlex.join(name_remedy(_list_packages(missing), command))}"
 
 
 def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bool) -> list[Finding]:
@@ -38,7 +38,7 @@ def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bo
     missing = find_missing_here(engine)
     if not missing:
         return findings
-    remedy = _name_remedy(missing, "serve")
+    remedy = name_remedy(_list_packages(missing), "serve")
     can_install = all(missing.values()) and shutil.which(remedy[0]) and not is_temporary()
     text = _summarise(missing)
     if asks and can_install:
@@ -58,11 +58,6 @@ def _summarise(missing: Mapping[str, list[str]]) -> str:
     text = f"Your site uses what kubefolio's environment doesn't have: {', '.join(missing)}."
     unknown = " and ".join(name for name, requirements in missing.items() if not requirements)
     return f"{text}\nIn the command below, replace {_UNKNOWN} with the package of {unknown}." if unknown else text
-
-
-def _name_remedy(missing: Mapping[str, list[str]], command: str) -> list[str]:
-    packages = _list_packages(missing)
-    return [*name_program(packages), command] if is_temporary() else name_installer(packages)
 
 
 def _list_packages(missing: Mapping[str, list[str]]) -> list[str]:

@@ -39,6 +39,14 @@ def has_snapshot(path: Path) -> bool:
     return bool(collected)
 
 
+def read_encrypted(path: Path) -> bytes:
+    """Return the bytes of a site's snapshot, or if it has none, of its collector's."""
+    if path.is_file():
+        return path.read_bytes()
+    _, collected = _read_branch(path)
+    return collected
+
+
 def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     """Return the newer of a site's snapshot and its collector's, with the histories that are in both.
 

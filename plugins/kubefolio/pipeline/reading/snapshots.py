@@ -2,18 +2,29 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 
 import msgspec
 
-from kubefolio.core.errors import LockedSnapshotError, SnapshotError
+from kubefolio.core.errors import DamagedSnapshotError, LockedSnapshotError, SnapshotError
 from kubefolio.core.files import write_whole
 from kubefolio.core.frozen import frozen
+from kubefolio.core.git_ignore import converts_line_ends
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_MODE, decode_snapshot, encode_snapshot, is_encrypted
 from kubefolio.pipeline.callbacks import ignore
-from kubefolio.privacy.aliases import KEY, AliasSettings, has_key, is_key_empty, read_key
-from kubefolio.privacy.encryption import AGE_HEADER, TO_CHANGE_KEY, decrypt, encrypt
+from kubefolio.privacy.aliases import (
+    KEY,
+    AliasSettings,
+    explain_key,
+    explain_missing_file,
+    has_key,
+    is_key_empty,
+    read_key,
+)
+from kubefolio.privacy.encryption import AGE_HEADER, TO_CHANGE_KEY, decrypt, encrypt, is_encrypted_with
+from kubefolio.privacy.file_damage import refuse_mishandled_file
 from kubefolio.privacy.known import ScanNames
 
 _FORMAT = 1
@@ -47,19 +58,40 @@ def open_snapshot(path: Path, aliases: AliasSettings) -> Snapshot:
         data = path.read_bytes()
     except OSError as error:
         raise SnapshotError(f"{path}: {error.strerror}. To save one: kubefolio snapshot") from error
-    return parse_snapshot(data, str(path), aliases)
+    try:
+        return parse_snapshot(data, str(path), aliases)
+    except DamagedSnapshotError as error:
+        if not converts_line_ends(path):
+            raise
+        # When Git commits a file as text, it turns CRLF into LF. The bytes don't show that, and it can't be undone.
+        advice = "Replace it, which also corrects .gitattributes: kubefolio snapshot --accept-loss"
+        raise DamagedSnapshotError(f"{path}: is damaged, and Git is set to convert its line ends. {advice}") from error
 
 
 def parse_snapshot(data: bytes, name: str, aliases: AliasSettings) -> Snapshot:
     """Return what the bytes of a file with this name have, or raise SnapshotError."""
-    if not (is_encrypted(name) or data.startswith(AGE_HEADER)):
+    try:
+        if is_encrypted(name) or data.startswith(AGE_HEADER):
+            return decode_contents(_decrypt(data, name, aliases), name)
         return Snapshot(decode_snapshot(data, name))
+    except MemoryError:
+        advice = "Give kubefolio more, as with the pod's resources.limits.memory"
+        raise SnapshotError(f"{name}: is too large for the memory here. {advice}") from None
+
+
+def _decrypt(data: bytes, name: str, aliases: AliasSettings) -> bytes:
+    """Decrypt a file with this computer's key, or say what's wrong with that key."""
     if not has_key(aliases) or is_key_empty(aliases):
-        raise LockedSnapshotError(
-            f"{name}: is encrypted, and there's no alias key here. Set the secret {KEY} "
-            f"to the content of your ~/.local/share/kubefolio/alias-key. {TO_CHANGE_KEY}"
-        )
-    return decode_contents(decrypt(data, read_key(aliases, ignore), name), name)
+        refuse_mishandled_file(data, name)  # the key wouldn't help
+        advice = f"Set the secret {KEY} to the content of your ~/.local/share/kubefolio/alias-key. {TO_CHANGE_KEY}"
+        advice = explain_missing_file(aliases) or advice
+        raise LockedSnapshotError(f"{name}: is encrypted, and there's no alias key here. {advice}")
+    try:
+        return decrypt(data, read_key(aliases, ignore), name)
+    except LockedSnapshotError as error:
+        if mistake := explain_key(aliases, partial(is_encrypted_with, data)):
+            raise LockedSnapshotError(f"{name}: can't be opened. {mistake}") from error
+        raise
 
 
 def decode_contents(text: bytes, name: str) -> Snapshot:
@@ -70,7 +102,8 @@ def decode_contents(text: bytes, name: str) -> Snapshot:
         contents = msgspec.json.decode(text, type=_Contents)
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
         raise SnapshotError(f"{name}: isn't a kubefolio snapshot. Delete it, and run: kubefolio snapshot") from error
-    return Snapshot(decode_snapshot(bytes(contents.snapshot), name), contents.names, contents.history)
+    facts = decode_snapshot(memoryview(contents.snapshot), name)  # a copy would take as much memory again
+    return Snapshot(facts, contents.names, contents.history)
 
 
 def write_encrypted(snapshot: Snapshot, path: Path, key: bytes) -> None:
@@ -78,6 +111,6 @@ def write_encrypted(snapshot: Snapshot, path: Path, key: bytes) -> None:
     facts = msgspec.Raw(encode_snapshot(snapshot.facts))
     contents = _Contents(_FORMAT, facts, snapshot.names, snapshot.history)
     try:
-        write_whole(path, encrypt(msgspec.json.encode(contents), key), mode=PUBLIC_MODE)
+        write_whole(path, encrypt(msgspec.json.encode(contents), key, str(path)), mode=PUBLIC_MODE)
     except OSError as error:
         raise SnapshotError(f"{path}: can't be written ({error.strerror}). Choose another file") from error

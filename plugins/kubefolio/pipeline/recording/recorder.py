@@ -113,7 +113,7 @@ def _writing_history(warn: Warn) -> Iterator[None]:
 def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
     """Return whether this computer's aliases are those of a history that others share; if not, warn."""
     history = Path(settings.history)
-    changed_key = describe_changed_key(edition.names)
+    changed_key = describe_changed_key(edition.names, settings.aliases)
     if changed_key and may_be_committed(history, config_file):
         warn(f"{history.name}: nothing is recorded. {changed_key}")
         return False

@@ -1,0 +1,35 @@
+"""Say early that this environment can't read or write an encrypted snapshot, and how to do without one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from kubefolio.cli.terminal.output import Finding, describe_missing_package
+from kubefolio.config.settings import Settings
+from kubefolio.core.errors import MissingPackageError
+from kubefolio.facts.snapshot import is_encrypted
+from kubefolio.privacy.encryption import require_age
+from kubefolio.scaffold.layout import has_collector
+from kubefolio.scaffold.pipelines import needs_key
+
+_ONLY_IF_PRIVATE = "If your repository is private and stays so, you can do without encryption"
+
+
+def require_encryption(plain_way: str) -> None:
+    """Raise MissingPackageError if pyrage is missing. `plain_way` is what to type for a plain snapshot, if any."""
+    try:
+        require_age()
+    except MissingPackageError as error:
+        if not plain_way or has_collector():  # a collector only pushes an encrypted snapshot
+            raise
+        raise MissingPackageError(f"{error}\n{_ONLY_IF_PRIVATE}: {plain_way}", error.package) from error
+
+
+def examine_encryption(settings: Settings) -> Iterator[Finding]:
+    """Yield an error if the site has an encrypted snapshot, or its pipeline needs one, and pyrage is missing."""
+    if not (needs_key(settings) or is_encrypted(settings.snapshot or "")):
+        return
+    try:
+        require_age()
+    except MissingPackageError as error:
+        yield describe_missing_package(error)
