@@ -219,7 +219,7 @@ def test_init_only_writes_what_the_pipeline_installs_also_in_an_upgrade(again):
     assert "  ! " not in printed
     follow_advice(Path(), printed)
     assert "+ " not in init(again)
-    assert git("ls-files", "--others", "--directory") == "vendor/"
+    assert git("ls-files", "--others", "--directory").split() == [".gitattributes", "vendor/"]
     assert not Path("vendor/kubefolio").exists()
 
 
