@@ -1,5 +1,7 @@
 """Split DNS, where the public gateway sends an application's host to a proxy, and the private one straight to it."""
 
+import cProfile
+
 import pytest
 import yaml
 
@@ -95,3 +97,41 @@ def test_git_needs_no_service_of_an_unrendered_chart(tmp_path):
         "shop/routes.yaml": yaml.safe_dump_all(split(OUTPOST)),
     }
     assert shop(state_exposure(read(write(tmp_path / "infra", files)), STATED)).zone == "internet"
+
+
+def list_root_routes(count, gateway_name, backend):
+    """Yield routes that each take `/` of the shop's host. `backend` may have a place for the route's number."""
+    for number in range(count):
+        each = route(place=f"shop/{gateway_name}-{number}", name=gateway_name)
+        each["spec"]["rules"] = [{"backendRefs": [{"name": backend.format(number)}]}]
+        yield each
+        yield service(f"shop/{backend.format(number)}")
+
+
+def count_calls(objects, stated):
+    gateways = [gateway(name="external"), gateway(address=HOME, name="internal")]
+    distinct = {(each["kind"], each["metadata"]["name"]): each for each in objects}
+    facts = cluster(*gateways, *distinct.values())
+    with cProfile.Profile() as profile:
+        locate(state_exposure(facts, stated))
+    return sum(entry.callcount for entry in profile.getstats())
+
+
+@pytest.mark.parametrize(
+    ("public_backend", "private_backend", "stated"),
+    [
+        ("", "web-{}", None),
+        ("web-{}", "", None),
+        ("web", "web", None),
+        ("oauth2-proxy", "web", None),
+        ("anubis", "web", StatedExposure((HOST,), STATED.network)),
+    ],
+    ids=["all private", "all public", "one Service", "sign-in proxy", "listed host"],
+)
+def test_twice_as_many_routes_on_a_host_take_at_most_twice_the_calls(public_backend, private_backend, stated):
+    calls = []
+    for count in (1, 100, 200):  # the first run fills the caches of the process
+        outer = list_root_routes(count, "external", public_backend) if public_backend else ()
+        private = list_root_routes(count, "internal", private_backend) if private_backend else ()
+        calls.append(count_calls([*outer, *private], stated))
+    assert calls[2] < 2.02 * calls[1]

@@ -3,11 +3,13 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing, Untrusted
-from kubefolio.facts.exposure import Way
+from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.integrations import INTEGRATIONS, aws_load_balancer, cloudflare_tunnel, external_dns
@@ -23,7 +25,7 @@ from kubefolio.model.reach.ports import (
     restrict,
     widest,
 )
-from kubefolio.model.reach.sharing import SharedPorts, list_ports, name_entrance
+from kubefolio.model.reach.sharing import Port, SharedPorts, list_ports, name_entrance
 from kubefolio.model.reach.split_hosts import has_sign_in_proxy, list_root_backends
 from kubefolio.model.reach.statements import EVERYTHING, NOT_LISTED, Statement, Statements, list_names
 from kubefolio.model.reach.wiring import Wiring, place_of
@@ -45,6 +47,13 @@ def is_conjectured(way: Way) -> bool:
     return way.reason in (UNCLEAR_TARGET, UNCLEAR_HOST, _MAY_MATCH) or (way.is_stated and way.zone == "network")
 
 
+class _PublicPorts(NamedTuple):
+    """The ports of each rule through which the internet reaches one host, unless its gateway is called private."""
+
+    by_backends: defaultdict[tuple[Backend, ...], set[frozenset[Port]]]
+    of_sign_in_proxies: set[frozenset[Port]]
+
+
 class RouteJudge:
     """Finds the network paths to the rules of one cluster's routes."""
 
@@ -54,6 +63,7 @@ class RouteJudge:
         self._ports = ports
         self._statements = statements
         self._shared = SharedPorts(wiring.attachments, wiring.entrances)
+        self._public_ports: dict[str, _PublicPorts] = {}
 
     def list_ways(self, attachment: Attachment) -> Iterator[Way]:
         """Yield the network paths to a route's rule: one for each group of its hosts with the same exposure."""
@@ -182,18 +192,36 @@ class RouteJudge:
 
     def _is_public_elsewhere(self, attachment: Attachment, host: str) -> bool:
         """Return whether the internet reaches a rule's host and Services at another port that's not called private."""
+        public = self._find_public_ports(host)
+        candidates = public.by_backends[attachment.rule.backends]
+        if list_root_backends(attachment):  # a sign-in proxy passes the whole host on
+            candidates = candidates | public.of_sign_in_proxies
         own_ports = list_ports(attachment) | self._shared.list_possible_ports(attachment)
-        for other in self._wiring.attachments:
-            if host not in other.rule.hosts:
-                continue
-            is_passed_on = list_root_backends(attachment) and has_sign_in_proxy(list_root_backends(other))
-            if other.rule.backends != attachment.rule.backends and not is_passed_on:
-                continue
-            if own_ports & list_ports(other) or self._find_private_gateway(other):
-                continue
-            if self._judge_host(other, host, self._list_guards(other)).zone == "internet":
-                return True
-        return False
+        return any(map(own_ports.isdisjoint, candidates))
+
+    def _find_public_ports(self, host: str) -> _PublicPorts:
+        """Return where the internet reaches a host. It can have thousands of rules, so they're only judged once."""
+        if host not in self._public_ports:
+            public = _PublicPorts(defaultdict(set), set())
+            for other in self._attachments_by_host[host]:
+                if self._find_private_gateway(other):
+                    continue
+                if self._judge_host(other, host, self._list_guards(other)).zone != "internet":
+                    continue
+                ports = frozenset(list_ports(other))
+                public.by_backends[other.rule.backends].add(ports)
+                if has_sign_in_proxy(list_root_backends(other)):
+                    public.of_sign_in_proxies.add(ports)
+            self._public_ports[host] = public
+        return self._public_ports[host]
+
+    @cached_property
+    def _attachments_by_host(self) -> defaultdict[str, list[Attachment]]:
+        by_host = defaultdict[str, list[Attachment]](list)
+        for attachment in self._wiring.attachments:
+            for host in attachment.rule.hosts:
+                by_host[host].append(attachment)
+        return by_host
 
     def _find_private_gateway(self, attachment: Attachment) -> Statement | None:
         """Return the entry of `exposure.network` that names a rule's gateway, unless a more specific one opens it."""

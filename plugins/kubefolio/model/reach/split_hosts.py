@@ -6,8 +6,8 @@ Any other Service may be a proxy too, or may answer the requests itself, so the 
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from itertools import permutations
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -42,23 +42,40 @@ def index_passed_on(ways: Iterable[Way], statements: Statements) -> dict[Backend
                 by_host[host].append(way)
     passed_on = defaultdict[Backend, list[Way]](list)
     for host, same_host in by_host.items():
-        for outer, own in permutations(same_host, 2):
-            if own.zone != "internet" and set(own.backends).isdisjoint(outer.backends):
-                for backend in own.backends:
-                    passed_on[backend] += _pass_on(outer, host, backend, statements)
+        for outer, backend in _pair_with_backends(same_host):
+            passed_on[backend] += _pass_on(outer, host, backend, statements)
     return dict(passed_on)
 
 
+def _pair_with_backends(same_host: Sequence[Way]) -> Iterator[tuple[Way, Backend]]:
+    """Yield each path that may pass the internet's requests on, with each Service that may get them.
+
+    A host can have thousands of routes, so those with the same Services are only compared once.
+    """
+    not_public = dict.fromkeys(way.backends for way in same_host if way.zone != "internet")
+    targets: dict[tuple[Backend, ...], list[Backend]] = {}
+    for outer in filter(_may_pass_on, same_host):
+        if outer.backends not in targets:
+            others = filter(set(outer.backends).isdisjoint, not_public)
+            targets[outer.backends] = list(dict.fromkeys(chain.from_iterable(others)))
+        for backend in targets[outer.backends]:
+            yield outer, backend
+
+
+def _may_pass_on(way: Way) -> bool:
+    """Return whether the internet reaches a path's Services, or may reach a sign-in proxy among them."""
+    return way.zone == "internet" or (way.zone == "unknown" and has_sign_in_proxy(way.backends))
+
+
 def _pass_on(outer: Way, host: Untrusted, backend: Backend, statements: Statements) -> Iterator[Way]:
-    """Yield the path that goes on from another route's Service to `backend`, if the internet may reach that route."""
+    """Yield the path that goes on from another route's Service to `backend`, unless `exposure` rules that out."""
     way = replace(outer, hosts=(host,), backends=(backend,))
     if has_sign_in_proxy(outer.backends):
-        if outer.zone in ("internet", "unknown"):
-            yield way
-    elif outer.zone == "internet":
-        statement = statements.find(list_names("service", f"{backend.namespace}/{backend.service}"))
-        if statement is None or statement.entry == EVERYTHING:
-            # Without a host, the suggested entry is the Service. The host's entry would also settle the other route.
-            yield doubt(replace(way, hosts=()), MAY_BE_PASSED_ON)
-        elif statement.opens:
-            yield replace(way, is_stated=True, is_inferred=False)
+        yield way
+        return
+    statement = statements.find(list_names("service", f"{backend.namespace}/{backend.service}"))
+    if statement is None or statement.entry == EVERYTHING:
+        # Without a host, the suggested entry is the Service. The host's entry would also settle the other route.
+        yield doubt(replace(way, hosts=()), MAY_BE_PASSED_ON)
+    elif statement.opens:
+        yield replace(way, is_stated=True, is_inferred=False)

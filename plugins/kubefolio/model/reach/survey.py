@@ -50,7 +50,7 @@ class Survey:
         self._wiring = Wiring(facts, all_tunnels)
         self._judge = RouteJudge(facts, self._wiring, self._ports, self.statements)
         self.tunnels = self._wiring.tunnels
-        self.rejections = [entry for entry in dict.fromkeys(self._wiring.detachments) if entry.is_mistake]
+        self.rejections = [entry for entry in self._wiring.detachments if entry.is_mistake]
         self._entrances_by_service = defaultdict[Backend, list[Entrance]](list)
         for entrance in self._wiring.entrances:
             for service in entrance.services:
@@ -68,6 +68,7 @@ class Survey:
         self._passing_through = defaultdict[Hop, list[Way]](list)
         self._root_ways: list[Way] = []
         self._judge_routes()
+        self.rejections = list(dict.fromkeys(self.rejections))  # a route's rules and gateways can share a mistake
         self._service_ways = {service: self._list_service_ways(service) for service in seen(facts.services)}
         self._gateway_ways = defaultdict[Hop, list[Way]](list)
         for entrance in self._wiring.entrances:
@@ -88,7 +89,7 @@ class Survey:
         for attachment in self._wiring.attachments:
             ports = _list_ports(attachment)
             dead_ends = find_dead_backends(self._facts, attachment, self._wiring)
-            self.rejections += [end for end in dead_ends.values() if end not in self.rejections]
+            self.rejections += dead_ends.values()
             rule = drop_dead_ends(self._facts, attachment, dead_ends)
             roots = self._wiring.follow(root for root in list_root_backends(attachment) if root in rule.backends)
             for judged in self._judge.list_ways(attachment):
