@@ -149,8 +149,8 @@ class BackupRun:
     `covers` says, unless that copy is known to have no schedule. If a tool runs once for each namespace, include the
     namespace. Otherwise one namespace's failure shows in all, and another's success hides it.
 
-    It needn't equal any copy's `by`. `covers` then selects the volumes, and a newer run of another series in the same
-    namespace hides the failure, except for the `failed_claims`.
+    Give a series' copies the same `by` if you can, and never that of another series. For a volume without such a copy,
+    only the newest run that `covers` its namespace counts, of whichever series, unless it's among the `failed_claims`.
     """
     failed_claims: frozenset[ClaimKey] = frozenset()
     """The claims that it tried to save, and couldn't."""

@@ -34,7 +34,7 @@ def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_l
         try:
             saved = read_snapshot(file)
         except SnapshotError:
-            warn(f"{file}: the last data can't be read, and are replaced")
+            warn(f"{file}: the last data can't be read, so it's replaced")
             continue
         if not is_other_cluster(saved, live):  # a reinstalled cluster must not show its predecessor's objects
             return _complete(live, saved, accepts_loss=accepts_loss)
