@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.cli.check import check_names
+from kubefolio.cli.reviewing.undecided import check_names
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.redact import Redactor

@@ -270,6 +270,7 @@ MOVED_NAMES = {
         "compat.zones": "looks_private",
     },
     "cli.check": {
+        "cli.claim_findings": "REFERENCE WORDS",
         "cli.reviewing.named_lines": "find_private_names",
     },
     "pipeline.reading.last_data": {
