@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.cli.advice.disclosure import ONLY_PRIVATE
-from kubefolio.cli.deploy.files import check_pushed
+from kubefolio.cli.deploy.push import check_pushed
 from tests.pipeline.test_private_files import PRIVATE, git
 
 

@@ -8,7 +8,7 @@ import zipfile
 import pytest
 
 from kubefolio.cli.advice.old_builder import examine_builders
-from kubefolio.cli.deploy.files import check_pushed
+from kubefolio.cli.deploy.push import check_pushed
 from kubefolio.pipeline.own_pages.left_out import LeftOut
 from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from kubefolio.scaffold.team import without_person

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from kubefolio import api
-from kubefolio.cli.deploy.files import has_plain_snapshot
+from kubefolio.cli.deploy.snapshots import has_plain_snapshot
 from kubefolio.config.load import load_settings
 from kubefolio.privacy.aliases import ALIAS, Aliases, AliasSettings, table_path
 from kubefolio.privacy.encryption import decrypt, derive_identity, encrypt

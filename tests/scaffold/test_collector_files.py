@@ -12,8 +12,9 @@ import yaml
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.collector import check_collector, check_collector_values
-from kubefolio.cli.deploy.files import check_pipeline, find_way, find_way_of_ci
+from kubefolio.cli.deploy.files import check_pipeline
 from kubefolio.cli.deploy.trial import check_pages_build
+from kubefolio.cli.deploy.way import find_way, find_way_of_ci
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.load import load_settings
 from kubefolio.facts.factset import FactSet

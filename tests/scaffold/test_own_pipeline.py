@@ -6,8 +6,8 @@ import click
 import pytest
 import yaml
 
-from kubefolio.cli.deploy.files import check_pushed
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline, show_recipe
+from kubefolio.cli.deploy.push import check_pushed
 from kubefolio.cli.terminal.output import show
 from kubefolio.config.settings import Settings
 from kubefolio.scaffold.pipelines import render_pipelines

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from kubefolio.cli import main
 from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
-from kubefolio.cli.deploy.files import check_pushed
+from kubefolio.cli.deploy.push import check_pushed
 from kubefolio.core.errors import SettingsError
 from kubefolio.scaffold.routing import MIDDLEWARES
 from kubefolio.scaffold.values import Target, render_settings

@@ -14,7 +14,7 @@ from tempfile import TemporaryDirectory
 from msgspec import structs
 
 from kubefolio.cli.advice.alias_key import examine_key
-from kubefolio.cli.deploy.files import read_mode
+from kubefolio.cli.deploy.way import read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, parse_error, shorten, working

@@ -316,7 +316,11 @@ MOVED_NAMES = {
         "compat.unused": "find_wave",
     },
     "cli.deploy": {
-        "cli.deploy.files": "COMMIT",
+        "cli.deploy.push": "COMMIT",
+    },
+    "cli.deploy.files": {
+        "cli.deploy.push": "COMMIT check_pushed",
+        "cli.deploy.snapshots": "check_encryption check_snapshots has_plain_snapshot",
     },
     "cli.deploy.own_pipeline": {
         "compat.own_build": "describe_line_changes",

@@ -6,7 +6,7 @@ from contextlib import suppress
 from importlib import metadata
 from pathlib import Path
 
-from kubefolio.cli.deploy.files import find_way
+from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.zensical_toml import ZENSICAL_FILE

@@ -14,25 +14,16 @@ from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.collector import check_collector, check_collector_values
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
-from kubefolio.cli.deploy.files import (
-    check_encryption,
-    check_files,
-    check_pipeline,
-    check_pushed,
-    check_settings,
-    check_snapshots,
-    check_tag,
-    find_way,
-    find_way_of_ci,
-    has_plain_snapshot,
-    read_mode,
-)
+from kubefolio.cli.deploy.files import check_files, check_pipeline, check_settings, check_tag
 from kubefolio.cli.deploy.kinds import check_kinds
 from kubefolio.cli.deploy.online import check_online, find_pages_url
 from kubefolio.cli.deploy.own_pipeline import check_own_pipeline
+from kubefolio.cli.deploy.push import check_pushed
 from kubefolio.cli.deploy.secret import add_secret_step
+from kubefolio.cli.deploy.snapshots import check_encryption, check_snapshots, has_plain_snapshot
 from kubefolio.cli.deploy.trial import check_build, check_pages_build
 from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.deploy.way import find_way, find_way_of_ci, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.config.load import load_settings

@@ -14,20 +14,14 @@ from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import read_application
 from kubefolio.cli.deploy.collector import check_collector_values
 from kubefolio.cli.deploy.encrypt import choose_snapshot, remove_plain, save_encrypted
-from kubefolio.cli.deploy.files import (
-    check_encryption,
-    check_history,
-    check_locked_versions,
-    check_pipeline,
-    check_settings,
-    find_way,
-    find_way_of_ci,
-)
+from kubefolio.cli.deploy.files import check_history, check_locked_versions, check_pipeline, check_settings
 from kubefolio.cli.deploy.kinds import check_kinds
 from kubefolio.cli.deploy.offer_collector import choose_collector, mention_collector
 from kubefolio.cli.deploy.own_pipeline import find_mistakes, show_recipe, warn_of_other_builds
 from kubefolio.cli.deploy.prepare import choose_registry
+from kubefolio.cli.deploy.snapshots import check_encryption
 from kubefolio.cli.deploy.values import check_values
+from kubefolio.cli.deploy.way import find_way, find_way_of_ci
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, choose, shorten, show

@@ -13,8 +13,8 @@ from urllib.parse import quote
 import msgspec
 import yaml
 
-from kubefolio.cli.deploy.files import find_way, read_mode
 from kubefolio.cli.deploy.rights import check_rights
+from kubefolio.cli.deploy.way import find_way, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.load import load_settings

@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
-from kubefolio.cli.deploy.files import find_way, read_mode
+from kubefolio.cli.deploy.way import find_way, read_mode
 from kubefolio.cli.terminal.installation import is_temporary, name_program
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.core.files import package_path, write_whole

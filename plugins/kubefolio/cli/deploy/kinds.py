@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from kubefolio.cli.deploy.edition import read_effective_values
-from kubefolio.cli.deploy.files import find_way
+from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config_file
 from kubefolio.config.settings import Settings

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import click
 
-from kubefolio.cli.deploy.files import find_way, read_mode
+from kubefolio.cli.deploy.way import find_way, read_mode
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.mkdocs_yml import read_options
 from kubefolio.core.errors import SettingsError

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 
 import msgspec
 
-from kubefolio.cli.deploy.files import find_way
+from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from kubefolio.cli.deploy.edition import find_edition, read_default_edition
-from kubefolio.cli.deploy.files import find_way_of_ci
+from kubefolio.cli.deploy.way import find_way_of_ci
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import MARKS, Finding, working
 from kubefolio.config.load import load_settings
