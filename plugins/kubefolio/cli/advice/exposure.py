@@ -1,4 +1,9 @@
-"""What `doctor` says about who can reach what, with the line of configuration that would settle it."""
+"""What commands tell the owner about who can reach their applications, and how the `exposure` option settles doubts.
+
+A way (`Way`) is one network path to an application. Its zone says who can use it: the internet, the private network,
+only the inside of the cluster, or "unknown". Its entrance is the Gateway, Ingress class or Service where it enters the
+cluster. An entry is an item in one of the option's lists, such as `class/nginx` or `*.example.com`.
+"""
 
 from __future__ import annotations
 
@@ -27,151 +32,237 @@ from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.sources.kubernetes.tunnels import list_connectors
 
 MAX_NAMED = 8
-_STRAIGHT = "If a tunnel leads straight to a Service, write service/NAMESPACE/NAME"
+"""How many hosts, routes or entries a message lists."""
+_HOW_TO_NAME_SERVICE = "If a tunnel leads straight to a Service, write service/NAMESPACE/NAME"
 
 
 def examine_exposure(
     facts: FactSet, area: str, *, can_ask_tunnels: bool = False, can_tick: bool = False
 ) -> Iterator[Finding]:
-    """Yield rejected routes, entries that match nothing, and the line that would settle what isn't known.
+    """Yield `doctor`'s findings on one cluster: rejected routes, wrong entries in `exposure`, and unknown exposure.
 
-    `can_tick` says that `init` has a list for this site, which it lacks for one with several clusters.
+    `area` is the findings' label. `can_ask_tunnels` says that there's an API server, through which cloudflared could
+    be asked for its rules. `can_tick` says that `init` can show a list to tick, which it can't for several clusters.
     """
-    if facts.edition == "public" or facts.example:
+    if facts.edition == "public" or facts.example:  # redacted facts lack the real names, and the demo's are invented
         return
     yield from list_rejections(facts, area)
-    if (unmatched := survey_of(facts).statements.unmatched) and _has_read_every_way(facts):
-        yield Finding("warning", f"no route or entrance matches {shorten(unmatched, MAX_NAMED)}.\n{_STRAIGHT}", area)
-    if _list_unsettled(facts):
-        unknown = _list_unknown_ways(facts)
-        place = place_line(suggest_option(locate(facts), unknown))
-        lines = [_summarise(facts)]
-        if survey_of(facts).tunnels.hidden:
-            lines += _advise_asking(facts) if can_ask_tunnels else ()
-            lines.append(_STRAIGHT)
-        else:
-            public = {name_entry(way) for way in unknown if not all(map(is_local_host, way.hosts))}
-            lines += _warn_of_local_hosts(unknown, public)
-        move = "Move"
-        if can_tick:
-            lines.append("To tick what the internet reaches in a list, type: kubefolio init")
-            move = "Or move"
-        lines.append(f"{move} each entry from 'unknown' to 'internet' or 'network', and put this line {place}")
-        yield Finding("warning", "\n".join(lines), area)
-    elif reason := _find_blind_spot(facts):
+
+    unmatched_entries = survey_of(facts).statements.unmatched
+    if unmatched_entries and _has_read_every_way(facts):  # otherwise they may name something that wasn't read
+        text = f"no route or entrance matches {shorten(unmatched_entries, MAX_NAMED)}.\n{_HOW_TO_NAME_SERVICE}"
+        yield Finding("warning", text, area)
+
+    if _find_unsettled(facts):  # the option would settle who reaches these applications
+        yield Finding("warning", _advise_option(facts, can_ask_tunnels=can_ask_tunnels, can_tick=can_tick), area)
+    elif reason := _find_reason_for_unknown(facts):  # no option would help, so there's only the reason to give
         yield Finding("skipped", f"not known for every application: {reason.missing}", area)
-    elif forwardable := _list_forwardable(facts):
-        advice = _advise_forwarding(facts, forwardable)
+    elif private_ways := _list_forwardable_ways(facts):  # all looks private, but a router may forward a port
+        advice = _advise_forwarding(facts, private_ways)
         if can_tick:
             advice += ", or tick it in a list: kubefolio init"
         yield Finding("ok", f"no object shows a way in from the internet.\n{advice}", area)
 
 
+def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:
+    """Yield the routes that their controllers don't serve, in one warning for each reason. `area` is its label."""
+    if facts.edition == "public":  # redacted facts lack the real names
+        return
+    routes_by_reason = defaultdict[str, set[str]](set)
+    for rejection in survey_of(facts).rejections:
+        route = rejection.route
+        description = f"{route.kind} {route.namespace}/{route.name}"
+        if rejection.subject:  # what in the route the reason is about
+            description += f" ({rejection.subject})"
+        routes_by_reason[rejection.reason.missing].add(description)
+    for reason, routes in routes_by_reason.items():
+        yield Finding("warning", f"Not served: {shorten(sorted(routes), MAX_NAMED)}\nReason: {reason}.", area)
+
+
+def has_question(facts: FactSet) -> bool:
+    """Return whether it's worth asking the owner what the internet reaches in this cluster.
+
+    It is if an application's exposure isn't known without the answer, or routes only look private by their addresses.
+    """
+    if facts.edition == "public" or facts.example:  # redacted facts lack the real names, and the demo's are invented
+        return False
+    return bool(_find_unsettled(facts) or _list_forwardable_ways(facts))
+
+
+def describe_unconfirmed(facts: FactSet) -> list[str]:
+    """Return a remark for `try` if all routes count as private only because of their addresses; otherwise none."""
+    if facts.edition == "public":  # redacted facts lack the addresses
+        return []
+    if not _list_forwardable_ways(facts):  # the owner has answered, something is public, or there's no private route
+        return []
+    return ["The private network is judged by its addresses. A port that your router forwards doesn't show in them."]
+
+
 def _has_read_every_way(facts: FactSet) -> bool:
-    """Return whether an entry that matches nothing is a mistake, rather than about something that wasn't read."""
-    if has_only_git(facts):
+    """Return whether all routes and entrances were read, so that an `exposure` entry that matches none is a mistake."""
+    if has_only_git(facts):  # without a cluster, they all come from the applications that Git declares
         return not isinstance(facts.declared_applications.value, Missing)
-    return find_exposure_gap(facts, "") is None
+    why_incomplete = find_exposure_gap(facts, namespace="")
+    return why_incomplete is None
 
 
-def _advise_forwarding(facts: FactSet, ways: list[Way]) -> str:
-    """Return how to state a forwarded port."""
-    entrances = _list_likeliest_entrances(facts, ways)
-    example = f", such as {' or '.join(entrances)}," if entrances else ""
-    advice = f"If your router forwards a port, name its entrance{example} in exposure.internet"
-    return "\n".join([*_warn_of_local_hosts(ways, entrances), advice])
+def _list_applications(facts: FactSet) -> tuple[Application, ...]:
+    """Return everything that has an exposure, or nothing if the applications couldn't be read.
+
+    Besides the applications, that's the folders that run nothing and are listed apart, such as one with only routes.
+    """
+    listed = attempt(lambda: applications(facts) + list_apart(facts))
+    return () if isinstance(listed, Missing) else listed
 
 
-def _warn_of_local_hosts(ways: list[Way], entrances: Collection[str]) -> Iterator[str]:
-    """Yield a line with the local hosts behind some entrances: anyone can send their names to a forwarded port."""
-    hosts = {host for way in ways if name_entry(way) in entrances for host in way.hosts}
-    if local := sorted(filter(is_local_host, hosts)):
-        yield f"A forwarded port would also open {shorten(local, MAX_NAMED)}."
+# --- applications whose exposure isn't known
 
 
-def _find_blind_spot(facts: FactSet) -> Missing | None:
-    """Return why it isn't known who reaches an application that has a way in."""
+def _find_unsettled(facts: FactSet) -> dict[Application, NotKnown]:
+    """Return each application whose exposure isn't known until the `exposure` option states it, with its verdict."""
+    unsettled = {}
+    for application in _list_applications(facts):
+        verdict = application.exposure
+        if isinstance(verdict, NotKnown) and verdict.setting:  # that's the line of mkdocs.yml that would settle it
+            unsettled[application] = verdict
+    return unsettled
+
+
+def _find_reason_for_unknown(facts: FactSet) -> Missing | None:
+    """Return why it isn't known who reaches the first such application; None if it's known for all.
+
+    An application without any route or open port doesn't count.
+    """
     for application in _list_applications(facts):
         if application.ways and isinstance(application.exposure, NotKnown):
             return application.exposure.reason
     return None
 
 
-def _advise_asking(facts: FactSet) -> Iterator[str]:
-    """Yield how to read the rules of cloudflared, which saves listing the public hosts by hand."""
-    connectors = [connector for connector in list_connectors(facts) if connector.settings.metrics_port]
-    if not all(connector.settings.is_relied_on for connector in connectors):
-        urls = json.dumps([connector.urls[0] for connector in connectors])
+def _advise_option(facts: FactSet, *, can_ask_tunnels: bool, can_tick: bool) -> str:
+    """Return a message on the applications whose exposure isn't known, which ends with an `exposure` line to complete.
+
+    That line lists the entries in question under `unknown`, so pasting it unchanged calls nothing public or private.
+    `can_ask_tunnels` allows the advice to read cloudflared's rules, and `can_tick` the advice to answer in `init`.
+    """
+    unknown_ways = _list_unknown_ways(facts)
+    where_and_line = place_line(suggest_option(locate(facts), unknown_ways))
+    lines = [_count_unknown_applications(facts)]
+
+    has_unread_tunnel_rules = survey_of(facts).tunnels.hidden
+    if has_unread_tunnel_rules:
+        if can_ask_tunnels:
+            lines += _advise_asking_cloudflared(facts)
+        lines.append(_HOW_TO_NAME_SERVICE)
+    else:
+        # The owner may forward a port to an entrance with a public-looking host, and overlook its local hosts.
+        likely_forwarded = {name_entry(way) for way in unknown_ways if not all(map(is_local_host, way.hosts))}
+        lines += _warn_of_local_hosts(unknown_ways, likely_forwarded)
+
+    instruction = f"each entry from 'unknown' to 'internet' or 'network', and put this line {where_and_line}"
+    if can_tick:
+        lines.append("To tick what the internet reaches in a list, type: kubefolio init")
+        lines.append(f"Or move {instruction}")
+    else:
+        lines.append(f"Move {instruction}")
+    return "\n".join(lines)
+
+
+def _list_unknown_ways(facts: FactSet) -> list[Way]:
+    """Return the network paths of unknown zone that lead to applications whose exposure the option would settle."""
+    unknown_ways = []
+    for application in _find_unsettled(facts):
+        for way in application.ways:
+            can_be_named = way.through or way.backends  # an entry of the option needs an entrance or a Service
+            if way.zone == "unknown" and can_be_named:
+                unknown_ways.append(way)
+    return unknown_ways
+
+
+def _count_unknown_applications(facts: FactSet) -> str:
+    """Return a sentence with the number of applications whose exposure isn't known, and the most common reason.
+
+    There must be at least one that the `exposure` option would settle.
+    """
+    reasons = Counter(verdict.reason.missing for verdict in _find_unsettled(facts).values())
+    most_common_reason, _ = reasons.most_common(1)[0]
+    all_applications = _list_applications(facts)
+    total = sum(application.zone == "unknown" for application in all_applications)
+    if has_only_git(facts):
+        # The site's map may then show those without a route as "No route found". Give the number that the map shows.
+        zones_on_map = place_applications(all_applications, has_cluster=False)
+        if "unknown" in zones_on_map:
+            total = len(zones_on_map["unknown"].members)
+    return f"not known for {count(total, 'application')}: {most_common_reason}."
+
+
+def _advise_asking_cloudflared(facts: FactSet) -> Iterator[str]:
+    """Yield the option that reads a tunnel's rules from cloudflared, which saves listing the public hosts by hand.
+
+    Yield nothing if no cloudflared can be asked, or the option names all of them already.
+    """
+    # cloudflared serves its rules on its metrics port.
+    reachable = [connector for connector in list_connectors(facts) if connector.settings.metrics_port]
+    is_configured = all(connector.settings.is_relied_on for connector in reachable)
+    if not is_configured:
+        urls = json.dumps([connector.urls[0] for connector in reachable])
         yield f"To read the rules from cloudflared, set sources.kubernetes.tunnels to {urls}"
         yield "Or state them yourself:"
 
 
-def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:
-    """Yield the routes that their controllers don't serve, by reason."""
-    if facts.edition == "public":
-        return
-    by_reason = defaultdict[str, set[str]](set)
-    for rejection in survey_of(facts).rejections:
-        route = rejection.route
-        subject = f" ({rejection.subject})" if rejection.subject else ""
-        by_reason[rejection.reason.missing].add(f"{route.kind} {route.namespace}/{route.name}{subject}")
-    for reason, routes in by_reason.items():
-        yield Finding("warning", f"Not served: {shorten(sorted(routes), MAX_NAMED)}\nReason: {reason}.", area)
+# --- a port that the owner's router forwards, which no object in the cluster shows
 
 
-def has_question(facts: FactSet) -> bool:
-    """Return whether the owner's answer would settle anything."""
-    return facts.edition != "public" and not facts.example and bool(_list_unsettled(facts) or _list_forwardable(facts))
+def _list_forwardable_ways(facts: FactSet) -> list[Way]:
+    """Return the routes that look private, but that a port forwarded by the owner's router would open to the internet.
 
-
-def describe_unconfirmed(facts: FactSet) -> list[str]:
-    """Return a sentence if routes only count as private by their addresses, and nothing is known to be public."""
-    if facts.edition == "public" or not _list_forwardable(facts):
-        return []
-    return ["The private network is judged by its addresses. A port that your router forwards doesn't show in them."]
-
-
-def _list_applications(facts: FactSet) -> tuple[Application, ...]:
-    known = attempt(lambda: applications(facts) + list_apart(facts))
-    return () if isinstance(known, Missing) else known
-
-
-def _list_forwardable(facts: FactSet) -> list[Way]:
-    """Return the private routes of a cluster where neither an object nor the owner speaks of the internet."""
-    ways = [way for application in _list_applications(facts) for way in application.ways]
+    Return none if the owner has set the `exposure` option, or an object already shows a way in from the internet.
+    """
+    ways: list[Way] = []
+    for application in _list_applications(facts):
+        ways += application.ways
     if facts.exposure or any(way.zone == "internet" for way in ways):
         return []
-    private = [way for way in ways if way.zone == "network" and way.entrance not in list_tailnet_entrances(facts)]
-    return [way for way in private if way.hosts and way.through not in ("service", "tailnet")]
+
+    forwardable = []
+    for way in ways:
+        if way.zone != "network":  # that's the zone of the private network
+            continue
+        if way.through == "tailnet" or way.entrance in list_tailnet_entrances(facts):
+            continue  # a router can't forward a port to an address on Tailscale's network
+        is_route = way.hosts and way.through != "service"  # rather than a port of a Service
+        if is_route:
+            forwardable.append(way)
+    return forwardable
 
 
-def _list_unsettled(facts: FactSet) -> dict[Application, NotKnown]:
-    """Return the applications whose exposure the option would settle."""
-    unsettled = {}
-    for application in _list_applications(facts):
-        if isinstance(application.exposure, NotKnown) and application.exposure.setting:
-            unsettled[application] = application.exposure
-    return unsettled
+def _advise_forwarding(facts: FactSet, private_ways: list[Way]) -> str:
+    """Return the advice to put an entrance into `exposure.internet` if the owner's router forwards a port to it.
 
-
-def _summarise(facts: FactSet) -> str:
-    reasons = Counter(verdict.reason.missing for verdict in _list_unsettled(facts).values())
-    reason, _ = reasons.most_common(1)[0]
-    listed = _list_applications(facts)
-    total = sum(application.zone == "unknown" for application in listed)
-    if has_only_git(facts) and (on_map := place_applications(listed, has_cluster=False).get("unknown")):
-        total = len(on_map.members)  # that map may set those without a route apart
-    return f"not known for {count(total, 'application')}: {reason}."
-
-
-def _list_unknown_ways(facts: FactSet) -> list[Way]:
-    ways = []
-    for application in _list_unsettled(facts):
-        ways += [way for way in application.ways if way.zone == "unknown" and (way.through or way.backends)]
-    return ways
+    Its examples are the likeliest entrances of `private_ways`, after a warning if those also serve local hosts.
+    """
+    entrances = _list_likeliest_entrances(facts, private_ways)
+    example = f", such as {' or '.join(entrances)}," if entrances else ""
+    advice = f"If your router forwards a port, name its entrance{example} in exposure.internet"
+    return "\n".join([*_warn_of_local_hosts(private_ways, entrances), advice])
 
 
 def _list_likeliest_entrances(facts: FactSet, ways: list[Way]) -> list[str]:
-    """Return the entrances of these ways that a router most likely forwards to; none that seems private."""
+    """Return those entrances of some network paths that a router most likely forwards to, as `exposure` entries."""
+    # An entrance is rated 1 if it seems meant for the internet, -1 if it seems private, and otherwise 0.
     ratings = {name_entry(way): rate_entrance(facts, way.entrance) for way in ways}
-    return sorted(entry for entry, rating in ratings.items() if rating == max(0, *ratings.values()))
+    best_rating = max([0, *ratings.values()])  # at least 0, so that one that seems private is never suggested
+    return sorted(entry for entry, rating in ratings.items() if rating == best_rating)
+
+
+def _warn_of_local_hosts(ways: list[Way], entrances: Collection[str]) -> Iterator[str]:
+    """Yield a line with the local hosts, such as `nas.lan`, of those network paths that use one of some entrances.
+
+    The entrances are `exposure` entries. If a port is forwarded to one, anyone can ask it for such a host by name.
+    """
+    local_hosts: set[str] = set()
+    for way in ways:
+        if name_entry(way) in entrances:
+            local_hosts.update(filter(is_local_host, way.hosts))
+    if local_hosts:
+        yield f"A forwarded port would also open {shorten(sorted(local_hosts), MAX_NAMED)}."
