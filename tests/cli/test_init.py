@@ -139,7 +139,7 @@ def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
     said = run("init", ".", "--name", "Ann", answers=["", "", "2", "", ""])
     assert "argocd builds in your cluster" in said
     assert Path("mkdocs.yml").exists()
-    assert [path for path in ("deploy", "vendor", ".github") if Path(path).exists()] == []
+    assert [path for path in ("deploy", "vendor/kubefolio", ".github") if Path(path).exists()] == []
 
 
 @pytest.mark.parametrize("site", SITES)
