@@ -123,10 +123,20 @@ def count_calls(objects, stated):
         ("", "web-{}", None),
         ("web-{}", "", None),
         ("web", "web", None),
+        ("proxy-{}", "web-{}", None),
+        ("oauth2-proxy", "web-{}", None),
         ("oauth2-proxy", "web", None),
         ("anubis", "web", StatedExposure((HOST,), STATED.network)),
     ],
-    ids=["all private", "all public", "one Service", "sign-in proxy", "listed host"],
+    ids=[
+        "all private",
+        "all public",
+        "one Service",
+        "half public",
+        "one proxy for all",
+        "sign-in proxy",
+        "listed host",
+    ],
 )
 def test_twice_as_many_routes_on_a_host_take_at_most_twice_the_calls(public_backend, private_backend, stated):
     calls = []
@@ -135,3 +145,15 @@ def test_twice_as_many_routes_on_a_host_take_at_most_twice_the_calls(public_back
         private = list_root_routes(count, "internal", private_backend) if private_backend else ()
         calls.append(count_calls([*outer, *private], stated))
     assert calls[2] < 2.02 * calls[1]
+
+
+@pytest.mark.parametrize(
+    ("proxies", "zone"), [(("a", "b"), "unknown"), (("a", OUTPOST), "internet"), ((OUTPOST, "z"), "internet")]
+)
+def test_among_several_public_routes_of_a_host_the_one_that_says_most_counts(proxies, zone):
+    objects = [gateway(name="external"), gateway(address=HOME, name="internal"), route(name="internal")]
+    for proxy in proxies:
+        outer = route(place=f"auth/{proxy}", name="external")
+        outer["spec"]["rules"] = [{"backendRefs": [{"name": proxy}]}]
+        objects += [outer, deployment(f"auth/{proxy}"), service(f"auth/{proxy}")]
+    assert shop(cluster(*objects)).zone == zone

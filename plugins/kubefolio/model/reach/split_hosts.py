@@ -7,7 +7,6 @@ Any other Service may be a proxy too, or may answer the requests itself, so the 
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain
 
 from msgspec.structs import replace
 
@@ -50,16 +49,28 @@ def index_passed_on(ways: Iterable[Way], statements: Statements) -> dict[Backend
 def _pair_with_backends(same_host: Sequence[Way]) -> Iterator[tuple[Way, Backend]]:
     """Yield each path that may pass the internet's requests on, with each Service that may get them.
 
-    A host can have thousands of routes, so those with the same Services are only compared once.
+    Of the paths that differ only in their route, one is enough to show that. A host can have thousands of routes, and
+    a path through each public one to each private Service would make millions.
     """
     not_public = dict.fromkeys(way.backends for way in same_host if way.zone != "internet")
-    targets: dict[tuple[Backend, ...], list[Backend]] = {}
-    for outer in filter(_may_pass_on, same_host):
-        if outer.backends not in targets:
-            others = filter(set(outer.backends).isdisjoint, not_public)
-            targets[outer.backends] = list(dict.fromkeys(chain.from_iterable(others)))
-        for backend in targets[outer.backends]:
+    for alike in _group_alike(filter(_may_pass_on, same_host)):
+        outer_by_backend: dict[Backend, Way] = {}
+        for backends in not_public:
+            through_others = (way for way in alike if set(backends).isdisjoint(way.backends))
+            if outer := next(through_others, None):
+                outer_by_backend |= dict.fromkeys(backends, outer)
+        for backend, outer in outer_by_backend.items():
             yield outer, backend
+
+
+def _group_alike(ways: Iterable[Way]) -> Iterator[list[Way]]:
+    """Yield the groups of paths that are the same up to their route, with one path for each set of Services."""
+    groups = defaultdict[tuple[Way, bool], dict[tuple[Backend, ...], Way]](dict)
+    for way in ways:
+        up_to_route = replace(way, hops=way.hops[:-1], backends=(), hosts=(), unlinked_hosts=())
+        groups[up_to_route, has_sign_in_proxy(way.backends)].setdefault(way.backends, way)
+    for by_backends in groups.values():
+        yield list(by_backends.values())
 
 
 def _may_pass_on(way: Way) -> bool:
