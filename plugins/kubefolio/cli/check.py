@@ -229,7 +229,8 @@ def _describe_leaks(report: Report, folder: Path) -> Iterator[Finding]:
     """Yield an error for each of the first leaks in the scan of a built folder, and one that counts the rest."""
     for leak in report.findings[:SHOWN]:
         encoding = "" if leak.form == "plain" else f", {leak.form}"  # such as base64
-        text = f"{leak.what} ({leak.kind}{encoding}){leak.elsewhere}"
+        other_places = leak.elsewhere  # empty, or the end of a sentence such as ", also at cv.md:3"
+        text = f"{leak.what} ({leak.kind}{encoding}){other_places}"
         # If the value was traced to one of the owner's files, that's the file to correct.
         file = leak.place.file if leak.sources else f"{folder}/{leak.file}"
         can_be_published = leak.can_be_accepted or leak.kind in ORDER  # those kinds are addresses, hosts and the like

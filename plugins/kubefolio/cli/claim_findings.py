@@ -1,6 +1,6 @@
 """What `check` and `doctor` report about the owner's claims, targets and results.
 
-All three have the type `Claim`. A claim is a sentence in `claims.yml`, a target is an entry of the `targets` option,
+All three have the type `Claim`. A claim is a sentence in `claims.yml`, a target is an entry of `portfolio.targets`,
 and a result is a row in a page's table of results.
 """
 

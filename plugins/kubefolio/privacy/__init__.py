@@ -2,7 +2,7 @@
 
 Read `redact.Redactor.redact` first, which makes the public edition of facts before any page is made of them. Then read
 `gate.search_site`, which scans the finished site. Both use the same patterns and known values. `names.Names` answers
-all questions about a name, from the four parts in `naming/`.
+all questions about a name, from the parts in `naming/`, and `redact_text.TextRedactor` redacts a single text.
 
 Terms:
 
@@ -11,7 +11,8 @@ Terms:
 - A *hidden* application still counts in totals, but no page shows it. *Withheld* data is left out of the public facts.
 - A name is the owner's *own* unless anybody's cluster could have it. It's *telling* if it gives a private name away.
 - *Known* values are the private values in this site's facts. *Patterns* find what looks private on any site.
-- The *gate* is the scan. A `Place` is a line of the owner's files in which it found something.
+- The *gate* is the scan. A `Place` is a line of the owner's files in which it found something. In `naming/`, it's
+  an application's namespace and name.
 - *Gaps* are an application's weak points here, as in `public.yml`.
 
 Rules:

@@ -109,7 +109,7 @@ class TextRedactor:
 
     @cached_property
     def _scan(self) -> Search:
-        """The search for private data that also checks the built site. It's large, so it's built on first use."""
+        """A search like the built site's scan, but also for unusual unapproved names. It's built on first use."""
         return Search(self._known_values, self._publisher)
 
     def free_memory(self) -> None:
@@ -124,8 +124,8 @@ class TextRedactor:
     def text(self, text: str) -> str:
         """Return a text with aliases for private hosts, addresses, secrets and other values that the scan looks for.
 
-        Other words stay, even if nobody approved them. If a private part can't be cut out, the whole text gets one
-        alias. Recent results are cached.
+        Unusual unapproved names from the facts are replaced too, and other words stay. If a private part can't be cut
+        out, the whole text gets one alias. Recent results are cached.
         """
         return self._redact_text_cached(text)
 
@@ -169,6 +169,7 @@ class TextRedactor:
 
         Unlike in a sentence, a word is private unless it's approved, common or public software. So are private values
         such as hosts, the names that only hidden applications have, and the short names of private nodes.
+        With `objects: publish` or `names.others: publish`, unknown words stay.
         """
         text = strip_credentials_in(text)
         private_values = self._mark_private_values(text)

@@ -25,7 +25,7 @@ def check_snapshots(settings: Settings) -> Iterator[Finding]:
     """Yield a finding for each of the site's clusters whose snapshot CI wouldn't find, with what to do about it."""
     for cluster, snapshot, _history in list_snapshots(settings):
         has_pushed_snapshot = bool(_list_collector_branches(cluster))
-        # A pipeline for Pages only fetches that branch if `init` has set up the collector.
+        # A build for Pages only reads the branch of the collector that `init` sets up. Others may fetch any branch.
         if has_pushed_snapshot and (has_collector() or find_way() in ("image", "own")):
             continue
 

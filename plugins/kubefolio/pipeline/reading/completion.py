@@ -46,8 +46,6 @@ def _complete(live: FactSet, saved: FactSet, *, accepts_loss: bool) -> FactSet:
 
     Only whole readings are replaced, since the answer to a single Prometheus query has no date that a page could show.
     """
-    # A reinstalled cluster refuses the old service account, but still says which kinds it lacks, such as Velero's.
-    # That would erase the old cluster's backups. So if nothing can be listed, every kind counts as unreadable.
     lockout = find_shortfall(live.deployments) if lists_nothing(live) else None
     choose = partial(_choose_reading, lockout=lockout, accepts_loss=accepts_loss)
     chosen = {name: choose(reading, getattr(saved, name)) for name, reading in readings(live)}
@@ -59,7 +57,9 @@ def _choose_reading(
 ) -> Reading[Any]:
     """Return the saved reading of a kind if the live one failed or has lost access, and else the live one.
 
-    `lockout` says why the cluster lets us list nothing at all. It then applies to every Kubernetes kind.
+    `lockout` says why the cluster lets us list nothing at all, and every Kubernetes kind then counts as unreadable.
+    A reinstalled cluster refuses the old service account, but still says which kinds it lacks, such as Velero's.
+    That answer would erase what was saved about the old cluster's backups.
     """
     shortfall = find_shortfall(live)
     if not shortfall and live.origin.source == "kubernetes":

@@ -176,7 +176,8 @@ class LastData:
             self._save(facts, file)
         except (SnapshotError, OSError):
             warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
-        # `build --into` saves in a separate folder. A link lets the site's other builds scan for those names too.
+        # A `build --into` that isn't strict saves in a separate folder.
+        # A link lets the site's other builds scan for those names too.
         if self._is_site_on_owners_computer and policy.last_data:
             with suppress(OSError):  # such as when the link exists
                 site_folder = make_private_folder(_find_site_folder(self._config_file))
