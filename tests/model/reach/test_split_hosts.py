@@ -103,9 +103,11 @@ def list_root_routes(count, gateway_name, backend):
     """Yield routes that each take `/` of the shop's host. `backend` may have a place for the route's number."""
     for number in range(count):
         each = route(place=f"shop/{gateway_name}-{number}", name=gateway_name)
-        each["spec"]["rules"] = [{"backendRefs": [{"name": backend.format(number)}]}]
+        root = {"path": {"value": "/"}}
+        each["spec"]["rules"] = [{"matches": [root], "backendRefs": [{"name": backend.format(number)}]}]
         yield each
         yield service(f"shop/{backend.format(number)}")
+        yield deployment(f"shop/{backend.format(number)}")  # without pods, the route would be a dead end
 
 
 def count_calls(objects, stated):
@@ -114,7 +116,9 @@ def count_calls(objects, stated):
     facts = cluster(*gateways, *distinct.values())
     with cProfile.Profile() as profile:
         locate(state_exposure(facts, stated))
-    return sum(entry.callcount for entry in profile.getstats())
+    entries = profile.getstats()
+    assert any("_pair_with_backends" in str(entry.code) for entry in entries)
+    return sum(entry.callcount for entry in entries)
 
 
 @pytest.mark.parametrize(
