@@ -190,3 +190,11 @@ def test_an_old_key_in_quotes_changes_nothing(saved, monkeypatch, has_fingerprin
     Path("../old").write_text(f'"{KEY}"\n')
     monkeypatch.setenv(VARIABLE, OTHER_KEY)
     assert "old is in quotes" in saved.refuse("review", "--old-key", "../old", code=2)
+
+
+@pytest.mark.slow
+def test_accepting_a_loss_does_not_encrypt_with_a_mishandled_key(saved, monkeypatch):
+    before = Path("snapshot.age").read_bytes()
+    monkeypatch.setenv(VARIABLE, KEY.upper())
+    assert "is in capitals" in saved.run("snapshot", "snapshot.age", "--accept-loss").output
+    assert Path("snapshot.age").read_bytes() == before

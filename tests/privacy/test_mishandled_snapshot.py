@@ -185,3 +185,10 @@ def test_facts_that_do_not_fit_into_the_memory_get_a_message():
 def test_nothing_is_encrypted_that_could_not_be_opened_again():
     with pytest.raises(SnapshotError, match=r"^big.age: isn't saved, because it would unpack to more than 512 MiB"):
         encrypt(bytes(MAX_UNPACKED + 1), KEY.encode(), "big.age")
+
+
+@pytest.mark.slow
+def test_doctor_names_the_damage_of_a_snapshot_that_only_ci_reads(site):
+    site.succeed("init", "--deploy", "pages")
+    Path("snapshot.age").write_bytes(DAMAGES["converted to CRLF"])
+    assert "snapshot.age: had its line ends converted" in site.run("doctor").output

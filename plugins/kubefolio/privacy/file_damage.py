@@ -31,8 +31,8 @@ def _describe_conversion(data: bytes) -> str:
     if data.startswith(_BYTE_ORDER_MARKS) or _TWO_REPLACED_BYTES in data:
         return f"was saved as text, as by an editor or by > in PowerShell. {TO_RESTORE}"
     if data.startswith(_FIRST_LINE.replace(b"\n", b"\r\n")):
-        advice = "Add the line '*.age -text' to .gitattributes, and delete the file"
-        return f"had its line ends converted to CRLF. {advice}. {TO_RESTORE}"
+        advice = "Replace it, which also corrects .gitattributes: kubefolio snapshot --accept-loss"
+        return f"had its line ends converted to CRLF. {advice}"
     return ""
 
 

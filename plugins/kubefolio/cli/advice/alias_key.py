@@ -52,7 +52,7 @@ def examine_key(settings: Settings) -> Iterator[Finding]:
 
 
 def refuse_mishandled_key(settings: Settings) -> None:
-    """Stop before a review takes a mishandled key for a new one, which would change all of the site's aliases."""
+    """Stop before a mishandled key is taken for a new one, which would change all of the site's aliases."""
     fits = partial(has_fingerprint, settings.decisions.key)
     if not (settings.decisions.key and has_key(settings.aliases)) or fits(read_key(settings.aliases, ignore)):
         return

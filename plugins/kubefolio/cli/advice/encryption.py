@@ -1,16 +1,18 @@
-"""Say early that this environment can't read or write an encrypted snapshot, and how to do without one."""
+"""Say early that this environment can't read or write an encrypted snapshot, or that one is damaged."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 
 from kubefolio.cli.terminal.output import Finding, describe_missing_package
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import MissingPackageError
+from kubefolio.core.errors import MissingPackageError, SnapshotError
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.privacy.encryption import require_age
+from kubefolio.privacy.file_damage import refuse_mishandled_file
 from kubefolio.scaffold.layout import has_collector
-from kubefolio.scaffold.pipelines import needs_key
+from kubefolio.scaffold.pipelines import list_snapshots, needs_key
 
 _ONLY_IF_PRIVATE = "If your repository is private and stays so, you can do without encryption"
 
@@ -33,3 +35,13 @@ def examine_encryption(settings: Settings) -> Iterator[Finding]:
         require_age()
     except MissingPackageError as error:
         yield describe_missing_package(error)
+
+
+def examine_snapshots(settings: Settings) -> Iterator[Finding]:
+    """Yield an error for each encrypted snapshot that no key could open, even if only CI builds from it."""
+    for _cluster, file, _history in list_snapshots(settings):
+        if is_encrypted(file) and Path(file).is_file():
+            try:
+                refuse_mishandled_file(Path(file).read_bytes(), file)
+            except SnapshotError as error:
+                yield Finding("error", str(error), "Data")
