@@ -96,9 +96,11 @@ def test_a_new_site_is_built_again_from_its_record_alone_to_the_same_bytes(progr
     first = read_site()
     shutil.rmtree("site")
 
-    command = re.search(r"\buv (run .*)", Path("requirements.txt").read_text("utf-8"))[1]
+    command = re.search(r"\buv (tool install .*)", Path("requirements.txt").read_text("utf-8"))[1]
+    empty = Path("../empty").resolve()
     only_python = os.pathsep.join((str(Path(sys.executable).resolve().parent), os.defpath))
-    run(*UV, *command.split(), PATH=only_python, XDG_CACHE_HOME=str(Path("../empty").resolve()))
+    run(*UV, *command.split(), PATH=only_python, UV_TOOL_DIR=str(empty), UV_TOOL_BIN_DIR=str(empty / "bin"))
+    run(empty / "bin/kubefolio", "build", XDG_CACHE_HOME=str(empty / "cache"))
     assert len(first) > 100
     assert [file for file, content in read_site().items() if first.pop(file, None) != content] == []
     assert first == {}

@@ -50,6 +50,13 @@ def test_the_command_fits_the_installation(environment, mark, start, end, tmp_pa
         assert "mkdocs-material" not in words
 
 
+def test_the_command_of_uv_keeps_the_versions_that_were_asked_for_earlier(tmp_path, monkeypatch):
+    requirements = '[{ name = "kubefolio", directory = "." }, { name = "zensical", specifier = ">=0.1.6,<0.2" }]'
+    (tmp_path / "uv-receipt.toml").write_text(f"[tool]\nrequirements = {requirements}\n")
+    monkeypatch.setattr(sys, "prefix", str(tmp_path))
+    assert "zensical>=0.1.6,<0.2" in shlex.split(refuse("awesome-nav"))
+
+
 def test_with_uvx_no_command_asks_an_index_for_kubefolio(monkeypatch):
     assert "To start one: kubefolio init" in CliRunner().invoke(main, ["build"]).output
     monkeypatch.setenv("UV", "/usr/bin/uv")

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from packaging.requirements import Requirement
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.files import check_files
@@ -53,6 +54,11 @@ def read_pins(file=REQUIREMENTS):
 def list_warnings():
     findings = [*check_recorded_versions(), *check_files(load_settings(Path("mkdocs.yml")))]
     return [f"{finding.text}: {finding.next}" for finding in findings if finding.area == "Version"]
+
+
+def add_plugin(name):
+    config = Path("mkdocs.yml")
+    config.write_text(config.read_text().replace("plugins:\n", f"plugins:\n  - {name}\n", 1))
 
 
 def pretend_recorded(package, version):
@@ -108,7 +114,7 @@ def test_an_existing_site_gets_no_record(has_requirements):
 def test_a_record_only_changes_when_the_owner_asks_and_keeps_their_lines():
     init("--name=Ann")
     pretend_recorded("pygments", "2.19.0")
-    own = "# for my hook\nrich==14.0.0\nbabel==2.17.0\n"
+    own = "# for my hook\nrich==14.0.0\nbabel>=2\n"
     before = REQUIREMENTS.read_text() + own
     REQUIREMENTS.write_text(before)
     init("--address=cv.example.net")
@@ -121,14 +127,13 @@ def test_a_record_only_changes_when_the_owner_asks_and_keeps_their_lines():
     after = REQUIREMENTS.read_text()
     assert read_pins()["pygments"] == metadata.version("pygments")
     assert after.endswith(own)
-    assert (after.count("babel=="), after.count("pygments=="), after.count("uv run")) == (1, 1, 1)
+    assert (after.count("pygments=="), after.count("uv tool install")) == (1, 1)
     assert list_warnings() == []
 
 
 def test_a_new_plugin_and_another_kubefolio_are_noticed():
     init("--name=Ann")
-    config = Path("mkdocs.yml")
-    config.write_text(config.read_text().replace("plugins:\n", "plugins:\n  - glightbox\n", 1))
+    add_plugin("glightbox")
     (wheel,) = list_wheels()
     wheel.with_name("kubefolio-1.8.0-py3-none-any.whl").write_bytes(b"")
     wheel.unlink()
@@ -150,6 +155,66 @@ def test_a_deployment_replaces_the_record_with_the_lock_and_its_hashes():
     assert list_warnings() == []
     assert "To update them: kubefolio init --deploy pages" in init("--record-versions", status=2)
     assert "was tested with" not in " ".join(init("--deploy=pages").split())
+
+
+def test_a_deployment_pins_what_a_plugin_needs_and_updates_that_later():
+    init("--name=Ann")
+    add_plugin("glightbox")
+    assert "there's no hash for mkdocs-glightbox" in init("--deploy=pages")
+    assert read_pins()["selectolax"] == metadata.version("selectolax")
+    assert list_warnings() == []
+    pretend_recorded("selectolax", "0.1")
+    init("--deploy=pages")
+    assert read_pins()["selectolax"] == metadata.version("selectolax")
+
+
+def test_requirements_for_something_else_leave_the_engine_pinned_in_ci():
+    REQUIREMENTS.write_text("ansible==11.1.0\nrequests==2.28.0\n")
+    init("--name=Ann")
+    assert "the versions that kubefolio was tested with" in " ".join(init("--deploy=pages").split())
+    ours = Path("vendor/requirements.txt")
+    assert {"mkdocs", "mkdocs-material", "markdown"} <= read_pins(ours).keys()
+    assert "requests" not in read_pins(ours)
+    assert "--hash" not in ours.read_text()
+    assert list_warnings() == []
+
+
+def test_a_package_that_only_some_systems_need_keeps_that_condition():
+    init("--name=Ann")
+    (pyrage,) = (line for line in split_lines(REQUIREMENTS.read_text()) if line.package == "pyrage")
+    assert not Requirement(pyrage.text).marker.evaluate({"sys_platform": "linux", "platform_machine": "armv7l"})
+
+
+def test_nothing_is_recorded_while_a_plugin_is_missing():
+    init("--name=Ann")
+    add_plugin("awesome-nav")
+    assert "doesn't have: awesome-nav" in init("--record-versions", status=2)
+
+
+def test_a_version_that_the_owner_changed_stays_and_is_compared():
+    init("--name=Ann")
+    edited = re.sub(r"pygments==\S+", "pygments==2.19.0 --hash=sha256:aa  # from Renovate", REQUIREMENTS.read_text())
+    REQUIREMENTS.write_text(edited)
+    init("--record-versions")
+    assert re.findall("pygments.*", REQUIREMENTS.read_text()) == ["pygments==2.19.0  # from Renovate"]
+    (warning,) = list_warnings()
+    assert "asks for pygments==2.19.0, but you run another version" in warning
+
+
+def test_lines_that_a_deployment_takes_out_of_vendor_are_shown():
+    REQUIREMENTS.write_text("ansible==11.1.0\n")
+    init("--name=Ann")
+    ours = Path("vendor/requirements.txt")
+    ours.write_text(f"{ours.read_text()}rich==14.0.0  # for my hook\n")
+    assert "rich==14.0.0  # for my hook" in init("--deploy=pages")
+
+
+def test_a_record_that_git_ignores_is_named_until_it_is_added():
+    Path(".gitignore").write_text("vendor/\n")
+    assert "Git ignores the record" in init("--name=Ann")
+    (warning,) = list_warnings()
+    subprocess.run(re.search(r"git add .*whl", warning)[0].split(), check=True)
+    assert list_warnings() == []
 
 
 def test_a_record_is_not_taken_for_a_deployment_whose_snapshot_is_plain():

@@ -43,6 +43,12 @@ class OwnPackages:
     def _is_lock(self) -> bool:
         return self.file.name in (_UV, _POETRY)
 
+    @property
+    def is_for_site(self) -> bool:
+        """Return whether it names an engine, its plugins or kubefolio. Otherwise it's for, say, Ansible or a hook."""
+        names = [line.package for line in self.list_lines()]
+        return self._is_lock or "kubefolio" in names or any(map(_ENGINE.search, names))
+
     def read_files(self) -> dict[Path, list[Line]]:
         """Return each file that an installation reads, with pip's lines in it; raise a SettingsError if one is gone."""
         if self._is_lock:

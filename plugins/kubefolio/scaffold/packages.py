@@ -13,6 +13,7 @@ from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_options
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.files import find_asset
 from kubefolio.core.text import read_text
+from kubefolio.scaffold.installed_packages import pin_installed
 from kubefolio.scaffold.layout import list_installing_files
 from kubefolio.scaffold.missing_packages import TESTED_ENGINES
 from kubefolio.scaffold.own_build import list_own_files, read_code
@@ -69,7 +70,7 @@ def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[
     ours = [Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
     if find_requirements() == REQUIREMENTS:
         added = read_own_requirements()
-        return merge_requirements([*read_lock(), *ours], [*added, *_list_lacking(added)])
+        return merge_requirements([*list_our_pins(added), *ours], [*added, *_list_lacking(added)])
     needs_copy = any(file.as_posix() not in pipelines or not is_as_written(file) for file in list_builds_needing_copy())
     refuse_unfit_requirements(for_image=needs_copy)
     packages = _find_own_packages(only_site_folder=not needs_copy)  # the builder can't read a file above the site
@@ -79,9 +80,13 @@ def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[
     # An exact version would undo a pin that the owner adds later.
     lacking = [Line(TESTED_ENGINES.get(line.package, line.package)) for line in _list_lacking(own)]
     has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
+    named = {line.package for line in own}
     if has_all_hashes:  # such a file names all that it installs, so we can lock the rest
-        named = {line.package for line in own}
         ours = [*(line for line in read_lock() if line.package not in named), *ours]
+    elif packages and not packages.is_for_site:  # nothing else would keep the engine at a version that works
+        # With hashes, pip would refuse to replace one of the owner's packages that our versions can't run with.
+        pins = [Line(line.requirement) for line in list_our_pins(own) if line.package not in named]
+        ours = [*pins, Line(f"./{wheel_path}"), *_list_lacking(own)]
     else:
         ours = [Line(f"./{wheel_path}"), *lacking]
     header = "# Written by `kubefolio init --deploy`. Install it after your own requirements, whose versions stay.\n"
@@ -122,6 +127,20 @@ def read_lock() -> list[Line]:
     """Return kubefolio's dependencies, with versions and hashes."""
     lock = find_asset("assets/requirements.txt", "requirements/site.txt")
     return [line for line in _read_lines(lock) if line.requirement]
+
+
+def list_our_pins(own: list[Line]) -> list[Line]:
+    """Return kubefolio's lock, and the installed versions of what the site's plugins and engine depend on besides.
+
+    `own` has the owner's lines. If they ask for another version of a plugin, its dependencies may be others too.
+    """
+    lock = read_lock()
+    used = list(map(Line, list_used_packages()))
+    locked = {"kubefolio", *(line.package for line in lock)}
+    plugins = [line for line in used if line.package not in locked]
+    as_installed = [line.text for line in plugins if not any(contradict(line, other) for other in own)]
+    named = locked.union(line.package for line in (*used, *own))
+    return [*lock, *(line for line in pin_installed(as_installed) if line.package not in named)]
 
 
 def read_own_requirements() -> list[Line]:

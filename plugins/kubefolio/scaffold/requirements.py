@@ -95,5 +95,13 @@ def merge_requirements(locked: list[Line], own: list[Line]) -> str:
     kept = [line for line in kept if not any(contradict(line, other) for other in own)]
     if any(line.lacks_hash for line in (*kept, *own)):
         kept = [Line(line.requirement) for line in kept]
-        own = [Line(line.requirement) if _HASH.search(line.text) else line for line in own]
+        own = [_remove_hashes(line) for line in own]
     return "".join(f"{line.text}\n" for line in (*kept, *own))
+
+
+def _remove_hashes(line: Line) -> Line:
+    """Return one of the owner's lines without its hashes, but with its comment."""
+    if not _HASH.search(line.text):
+        return line
+    comment = _COMMENT.search(line.text)
+    return Line(f"{line.requirement}  {comment[0]}" if comment else line.requirement)

@@ -365,10 +365,12 @@ def _describe_kept(changes: Changes) -> Iterator[Finding]:
     for path in (*changes.unrelated, *changes.edited):
         text = "wasn't updated, because it has changes of yours. For this version's, delete it and run this again"
         yield Finding("warning", text, file=path)
-    if REQUIREMENTS in changes.refreshed and any(line.lacks_hash for line in read_own_requirements()):
+    if REQUIREMENTS not in changes.refreshed:
+        return
+    if unhashed := [line.package or line.requirement for line in read_own_requirements() if line.lacks_hash]:
         text = (
-            "your lines are kept, but have no hashes. pip wants all or none, so ours are left out.\n"
-            "To have pip check them, add --hash to your lines and run this again"
+            f"there's no hash for {shorten(unhashed, 3)}. pip wants all or none, so ours are left out.\n"
+            "To have pip check them, add a line with --hash for each and for what it needs, and run this again"
         )
         yield Finding("warning", text, file=REQUIREMENTS)
 

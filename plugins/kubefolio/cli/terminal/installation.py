@@ -71,7 +71,19 @@ def _list_added() -> list[str]:
     for requirement in requirements:
         if not requirement.marker or any(requirement.marker.evaluate({"extra": extra}) for extra in extras):
             required.add(canonicalize_name(requirement.name))
-    return [_find_origin(name) or name for name in sorted(installed.keys() - required)]
+    versions = _read_requested_versions()
+    return [_find_origin(name) or name + versions.get(name, "") for name in sorted(installed.keys() - required)]
+
+
+def _read_requested_versions() -> dict[str, str]:
+    """Return the versions that `uv tool install` was asked for, such as `==1.2`, by package."""
+    import tomllib  # noqa: PLC0415  # rarely needed
+
+    try:
+        receipt = tomllib.loads(Path(sys.prefix, "uv-receipt.toml").read_text("utf-8"))
+        return {entry["name"]: entry.get("specifier", "") for entry in receipt["tool"]["requirements"]}
+    except (OSError, ValueError, KeyError, TypeError):  # uvx has no receipt, and its form isn't documented
+        return {}
 
 
 def _find_origin(package: str) -> str:
