@@ -27,12 +27,13 @@ def _describe_conversion(data: bytes) -> str:
     if data.startswith(_LFS_POINTER):
         return "is only a Git LFS pointer. Fetch the file, in CI too: git lfs pull"
     if data.startswith(b"<<<<<<< ") or b"\n<<<<<<< " in data:
-        return "has an unresolved merge conflict. Keep one side's whole file, as with: git checkout --ours FILE"
+        advice = "During the merge, keep one side's whole file, as with `git checkout --ours FILE`"
+        return f"has an unresolved merge conflict. {advice}. Or replace it: kubefolio snapshot --accept-loss"
     if data.startswith(_BYTE_ORDER_MARKS) or _TWO_REPLACED_BYTES in data:
         return f"was saved as text, as by an editor or by > in PowerShell. {TO_RESTORE}"
     if data.startswith(_FIRST_LINE.replace(b"\n", b"\r\n")):
-        advice = "Replace it, which also corrects .gitattributes: kubefolio snapshot --accept-loss"
-        return f"had its line ends converted to CRLF. {advice}"
+        replace = "replace it, which also corrects .gitattributes: kubefolio snapshot --accept-loss"
+        return f"had its line ends converted to CRLF. Copy it from the computer that saved it, or {replace}"
     return ""
 
 

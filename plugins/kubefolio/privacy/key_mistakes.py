@@ -94,8 +94,7 @@ def explain_mishandled_key(key: bytes, where: str, fits: Callable[[bytes], bool]
         return f"{_name_key(where)} {causes}. {remedies}"
     if re.fullmatch("[0-9a-fA-F]+", text) and len(text) < KEY_DIGITS and len(set(text)) > 1:
         count = f"it has {len(text)} digits, and one that kubefolio creates has {KEY_DIGITS}"
-        advice = "Put your whole key there. If it's a new key, name the old one: kubefolio review --old-key FILE"
-        return f"{_name_key(where)} seems to be cut off: {count}. {advice}"
+        return f"{_name_key(where)} seems to be cut off: {count}. Put your whole key there"
     return explain_placeholder(text, where)
 
 
