@@ -157,15 +157,25 @@ def test_a_deployment_replaces_the_record_with_the_lock_and_its_hashes():
     assert "was tested with" not in " ".join(init("--deploy=pages").split())
 
 
-def test_a_deployment_pins_what_a_plugin_needs_and_updates_that_later():
+def test_a_deployment_pins_what_a_plugin_needs_and_the_owner_can_add_its_hashes():
     init("--name=Ann")
     add_plugin("glightbox")
-    assert "there's no hash for mkdocs-glightbox" in init("--deploy=pages")
+    assert "there's no hash for mkdocs-glightbox, selectolax" in init("--deploy=pages")
     assert read_pins()["selectolax"] == metadata.version("selectolax")
     assert list_warnings() == []
-    pretend_recorded("selectolax", "0.1")
+
+    hashed = re.sub(r"(?m)^(mkdocs-glightbox|selectolax)==.*", r"\g<0> --hash=sha256:aa", REQUIREMENTS.read_text())
+    REQUIREMENTS.write_text(hashed)
+    assert "no hash" not in init("--deploy=pages")
+    assert not any(line.lacks_hash for line in split_lines(REQUIREMENTS.read_text()))
+
+
+def test_an_upgrade_pins_nothing_more_for_a_plugin_that_the_owner_names():
+    init("--name=Ann", "--deploy=pages")
+    add_plugin("glightbox")
+    REQUIREMENTS.write_text(f"{REQUIREMENTS.read_text()}mkdocs-glightbox\n-c constraints.txt\n")
     init("--deploy=pages")
-    assert read_pins()["selectolax"] == metadata.version("selectolax")
+    assert "selectolax" not in read_pins()
 
 
 def test_requirements_for_something_else_leave_the_engine_pinned_in_ci():
@@ -177,6 +187,15 @@ def test_requirements_for_something_else_leave_the_engine_pinned_in_ci():
     assert "requests" not in read_pins(ours)
     assert "--hash" not in ours.read_text()
     assert list_warnings() == []
+
+
+def test_a_deployment_of_1_8_beside_requirements_for_something_else_gets_no_pins():
+    REQUIREMENTS.write_text("limits==3.13.0\n")
+    init("--name=Ann", "--deploy=pages")
+    ours = Path("vendor/requirements.txt")
+    ours.write_text("./vendor/kubefolio-1.8.0-py3-none-any.whl\n")
+    init("--deploy=pages")
+    assert read_pins(ours) == {}
 
 
 def test_a_package_that_only_some_systems_need_keeps_that_condition():

@@ -14,9 +14,8 @@ from kubefolio.scaffold import layout, vendor
 from kubefolio.scaffold.packages import (
     REQUIREMENTS,
     find_requirements,
-    list_our_pins,
     list_own_package_files,
-    read_own_requirements,
+    read_lock,
     refuse_unfit_requirements,
     render_requirements,
 )
@@ -139,7 +138,7 @@ def update_site(files: dict[str, bytes], *, snapshot: str = "", has_own_pipeline
 
     merged = {layout.find_application(), layout.find_values(), REQUIREMENTS}
     digests = {digest_of(others[path]) for path in others.keys() - merged}
-    requirements = tuple(line.requirement for line in list_our_pins(read_own_requirements()))
+    requirements = tuple(line.requirement for line in read_lock())
     all_digests = tuple(sorted(digests.union(record.digests)))
     written[RECORD] = encode_record(
         Record(all_digests, requirements, url, snapshot or record.snapshot, has_own_pipeline)

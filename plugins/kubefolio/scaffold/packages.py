@@ -25,6 +25,10 @@ from kubefolio.scaffold.requirements import Line, contradict, find_own_lines, me
 REQUIREMENTS = "requirements.txt"
 _BESIDE_OWN = "vendor/requirements.txt"
 _ABOUT_COPY = "# Written by `kubefolio init --deploy`. Change your own requirements, then run it again.\n"
+_ABOUT_BESIDE_OWN = (
+    "# Written by `kubefolio init --deploy`. Install it after your own requirements. "
+    "Their versions stay, unless these packages can't run with them.\n"
+)
 _CONFIG = Path("mkdocs.yml")
 _LOCAL = re.compile(r"((-e|--editable)[= ]?)?([./]|file:|[\w-]+/)|\S+ ?@ ?file:")
 _PASSWORD = re.compile(r"https?://[^/\s$]+@")
@@ -70,7 +74,7 @@ def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[
     ours = [Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
     if find_requirements() == REQUIREMENTS:
         added = read_own_requirements()
-        return merge_requirements([*list_our_pins(added), *ours], [*added, *_list_lacking(added)])
+        return merge_requirements([*read_lock(), *ours], [*added, *_pin_lacking(added)])
     needs_copy = any(file.as_posix() not in pipelines or not is_as_written(file) for file in list_builds_needing_copy())
     refuse_unfit_requirements(for_image=needs_copy)
     packages = _find_own_packages(only_site_folder=not needs_copy)  # the builder can't read a file above the site
@@ -83,14 +87,20 @@ def render_requirements(wheel_path: str, wheel: bytes, *, pipelines: Collection[
     named = {line.package for line in own}
     if has_all_hashes:  # such a file names all that it installs, so we can lock the rest
         ours = [*(line for line in read_lock() if line.package not in named), *ours]
-    elif packages and not packages.is_for_site:  # nothing else would keep the engine at a version that works
+    elif packages and not packages.is_for_site and not _leaves_engine_unpinned():
+        # The owner's file is for something else, so only ours can keep the engine at a version that works.
         # With hashes, pip would refuse to replace one of the owner's packages that our versions can't run with.
-        pins = [Line(line.requirement) for line in list_our_pins(own) if line.package not in named]
+        pins = [Line(line.requirement) for line in read_lock() if line.package not in named]
         ours = [*pins, Line(f"./{wheel_path}"), *_list_lacking(own)]
     else:
         ours = [Line(f"./{wheel_path}"), *lacking]
-    header = "# Written by `kubefolio init --deploy`. Install it after your own requirements, whose versions stay.\n"
-    return header + "".join(f"{line.text}\n" for line in ours)
+    return _ABOUT_BESIDE_OWN + "".join(f"{line.text}\n" for line in ours)
+
+
+def _leaves_engine_unpinned() -> bool:
+    """Return whether an earlier deployment let pip choose the versions. Ours may not suit the owner's packages."""
+    lines = _read_lines(Path(_BESIDE_OWN))
+    return bool(lines) and not any(line.package == "mkdocs" for line in lines)
 
 
 def _render_with_copy(ours: list[Line], own: list[Line]) -> str:
@@ -127,20 +137,6 @@ def read_lock() -> list[Line]:
     """Return kubefolio's dependencies, with versions and hashes."""
     lock = find_asset("assets/requirements.txt", "requirements/site.txt")
     return [line for line in _read_lines(lock) if line.requirement]
-
-
-def list_our_pins(own: list[Line]) -> list[Line]:
-    """Return kubefolio's lock, and the installed versions of what the site's plugins and engine depend on besides.
-
-    `own` has the owner's lines. If they ask for another version of a plugin, its dependencies may be others too.
-    """
-    lock = read_lock()
-    used = list(map(Line, list_used_packages()))
-    locked = {"kubefolio", *(line.package for line in lock)}
-    plugins = [line for line in used if line.package not in locked]
-    as_installed = [line.text for line in plugins if not any(contradict(line, other) for other in own)]
-    named = locked.union(line.package for line in (*used, *own))
-    return [*lock, *(line for line in pin_installed(as_installed) if line.package not in named)]
 
 
 def read_own_requirements() -> list[Line]:
@@ -199,6 +195,17 @@ def _list_lacking(own: list[Line]) -> list[Line]:
     named = {"kubefolio", *(line.package for line in (*own, *read_lock()))}
     used = map(Line, sorted(set(list_used_packages())))
     return [line for line in used if line.package not in named]
+
+
+def _pin_lacking(own: list[Line]) -> list[Line]:
+    """Return the packages that the site uses and no line names, followed by their dependencies outside our lock.
+
+    They're only written once, and are the owner's lines from then on.
+    """
+    lacking = _list_lacking(own)
+    named = {"kubefolio", *(line.package for line in (*own, *lacking, *read_lock()))}
+    installed = pin_installed(line.text for line in lacking)
+    return [*lacking, *(line for line in installed if line.package not in named)]
 
 
 def list_used_packages() -> Iterator[str]:
