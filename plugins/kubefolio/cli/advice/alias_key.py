@@ -9,7 +9,7 @@ from pathlib import Path
 
 from kubefolio.cli.terminal.finding import Finding
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import LockedSnapshotError, MissingPackageError, SettingsError, SnapshotError
+from kubefolio.core.errors import LockedSnapshotError, MissingPackageError, SnapshotError
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.reading.collected import open_newest, read_encrypted
@@ -49,15 +49,6 @@ def examine_key(settings: Settings) -> Iterator[Finding]:
             step = f"Set {KEY} to your copy"
         text = f"this computer has another alias key than {file} was made with.\n{step}"
         yield Finding("error", f"{text}.\n{_IF_LOST}", "Key")
-
-
-def refuse_mishandled_key(settings: Settings) -> None:
-    """Stop before a mishandled key is taken for a new one, which would change all of the site's aliases."""
-    fits = partial(has_fingerprint, settings.decisions.key)
-    if not (settings.decisions.key and has_key(settings.aliases)) or fits(read_key(settings.aliases, ignore)):
-        return
-    if mistake := explain_key(settings.aliases, fits):
-        raise SettingsError(f"{mistake}.\nTo change to this key as it is, delete the line 'key' in {FILE}")
 
 
 def warn_of_placeholder(settings: Settings) -> Iterator[Finding]:

@@ -1,4 +1,4 @@
-"""Say early that this environment can't read or write an encrypted snapshot, or that one is damaged."""
+"""What `doctor` says if this environment can't open an encrypted snapshot, or if one is damaged."""
 
 from __future__ import annotations
 
@@ -11,20 +11,7 @@ from kubefolio.core.errors import MissingPackageError, SnapshotError
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.privacy.encryption import require_age
 from kubefolio.privacy.file_damage import refuse_mishandled_file
-from kubefolio.scaffold.layout import has_collector
 from kubefolio.scaffold.pipelines import list_snapshots, needs_key
-
-_ONLY_IF_PRIVATE = "If your repository is private and stays so, you can do without encryption"
-
-
-def require_encryption(plain_way: str) -> None:
-    """Raise MissingPackageError if pyrage is missing. `plain_way` is what to type for a plain snapshot, if any."""
-    try:
-        require_age()
-    except MissingPackageError as error:
-        if not plain_way or has_collector():  # a collector only pushes an encrypted snapshot
-            raise
-        raise MissingPackageError(f"{error}\n{_ONLY_IF_PRIVATE}: {plain_way}", error.package) from error
 
 
 def examine_encryption(settings: Settings) -> Iterator[Finding]:
