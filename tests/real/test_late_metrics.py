@@ -304,6 +304,7 @@ def test_macros_and_links_that_need_metrics_are_no_mistakes(site, gated, engine)
     for name, text in pages.items():
         (site / f"docs/{name}.md").write_text(f"# The {name}\n\n{text}\n")
     (site / "docs/link.md").write_text("# Link\n\n[Later](loop.md#later)\n")
+    (site / "docs/broken.md").write_text("# Broken\n\n[Never](loop.md#never)\n")
     (site / "docs/typo.md").write_text("# Typo\n\n{{ facts.nodez }}\n")
     edit(site, "\nplugins:", "\nvalidation: {anchors: warn}\nplugins:")
     with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
@@ -317,6 +318,7 @@ def test_macros_and_links_that_need_metrics_are_no_mistakes(site, gated, engine)
         gated.gate.set()
         preview.wait_for("alerts", "loop/")
         preview.wait_for_message("no source measures its pods")  # this cluster has none
+        preview.wait_for_message("broken.md")
         assert "link.md" not in preview.log.read_text()
 
 

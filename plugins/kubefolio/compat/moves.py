@@ -252,6 +252,9 @@ MOVED_MODULES = {
 """A module that's gone → the one that has its names, apart from those below."""
 
 MOVED_NAMES = {
+    "engines.zensical.preview": {
+        "compat.zensical_preview": "catch_up",
+    },
     "integrations.shared.schedules": {
         "compat.schedules": "read_counts",
     },

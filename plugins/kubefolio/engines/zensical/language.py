@@ -106,8 +106,8 @@ class Language:
             return self.written[path]
         return Source(path, path) if (self.docs / path).is_file() else None
 
-    def write(self, folder: Path, *, is_new: bool = False) -> None:
+    def write(self, folder: Path, *, is_new: bool = False, stamp: str = "") -> None:
         """Write the Zensical project. The configuration is written once, since Zensical restarts when it changes."""
-        write_docs(self, folder / name_docs(self.config))
+        write_docs(self, folder / name_docs(self.config), stamp)
         if is_new:
             write_configuration(self, folder, self.main.url)

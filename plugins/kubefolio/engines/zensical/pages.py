@@ -54,8 +54,8 @@ class Page:
         return str(self.meta.get("title") or "")
 
 
-def write_docs(project: Project, docs: Path) -> None:
-    """Write all pages and files of a project into a folder."""
+def write_docs(project: Project, docs: Path, stamp: str = "") -> None:
+    """Write all pages and files of a project into a folder. Each of the owner's pages ends with `stamp`."""
     content = project.content
     left_out = content.left_out
     _check_addresses(project)
@@ -74,9 +74,9 @@ def write_docs(project: Project, docs: Path) -> None:
     for file in project.written.values():
         page = _prepare(project, file, hooks)
         if content.is_guest and (page.meta, page.markdown) == split_front(file.content_string):
-            write_if_changed(docs / file.src_uri, file.content_string)
+            write_if_changed(docs / file.src_uri, file.content_string + stamp)
         else:
-            _write_page(project, docs, page)
+            _write_page(project, docs, page, stamp)
     for generated in content.made:
         if generated.path.endswith(".md"):
             file = Source(generated.path, find_address(generated.path))
@@ -155,7 +155,7 @@ def _prepare(project: Project, file: Source, hooks: Sequence[Hook]) -> Page:
     return page
 
 
-def _write_page(project: Project, docs: Path, page: Page) -> None:
+def _write_page(project: Project, docs: Path, page: Page, stamp: str = "") -> None:
     """Write a page; its front matter has the values that templates can't get from Python."""
     description = str(page.meta.get("description") or project.config.get("site_description") or "")
     front = {
@@ -167,7 +167,7 @@ def _write_page(project: Project, docs: Path, page: Page) -> None:
     # Zensical checks the links in the front matter too.
     above = f"---\n{dump_yaml(front, flow=True)}---\n"
     above = unlink_drafts(above, page.file.src_uri, project.content.left_out.unpublished)
-    write_if_changed(docs / page.file.src_uri, above + page.markdown)
+    write_if_changed(docs / page.file.src_uri, above + page.markdown + stamp)
 
 
 def _find_listing(project: Project, file: Source) -> str:

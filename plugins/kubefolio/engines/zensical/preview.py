@@ -26,6 +26,7 @@ from kubefolio.rendering.markdown_extension import Prose
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
 """Zensical's progress, and its drawings of broken links."""
+_END_OF_REPORT = re.compile(r"(?m)^\w+ issues? found\n")
 _PAUSE_S = 0.5
 _MAX_PAUSES = 120
 _IDLE_CPU_S = 0.02
@@ -80,8 +81,14 @@ class MistakeLog(logging.Handler):
         printed = COLOUR.sub("", self._unread)
         self._unread = ""
         with suppress(OSError, IndexError):  # the page has changed again
-            yield from list_broken_links(printed, self._docs, with_anchors=with_anchors)
+            yield from list_broken_links(_find_last_report(printed), self._docs, with_anchors=with_anchors)
         yield from filterfalse(_ROUTINE.match, printed.splitlines())
+
+
+def _find_last_report(printed: str) -> str:
+    """Return Zensical's newest list of broken links. Each has all of them, so earlier ones are out of date."""
+    *reports, unfinished = _END_OF_REPORT.split(printed)
+    return "".join((*reports[-1:], unfinished))
 
 
 @contextmanager
@@ -126,13 +133,15 @@ def wait_until_idle(is_enough: Callable[[], bool] = bool) -> None:
             return
 
 
-def catch_up(project: Path, before: Language, now: Language) -> None:
-    """Have all pages rendered again if their data or options have changed."""
-    docs = project / name_docs(now.config)
-    if (before.content.prose.verdicts, before.content.site) != (now.content.prose.verdicts, now.content.site):
-        for page in now.written.values():
-            with (docs / page.src_uri).open("a", encoding="utf-8") as file:
-                file.write(f"\n\n<!-- {time.time_ns()} -->\n")
+def choose_stamp(before: Language, now: Language) -> str:
+    """Return a comment that makes Zensical render the owner's pages again, if their data or options have changed.
+
+    It must be written with each page. If it came later, Zensical could first put the old text into the new site, and
+    a browser that is loading that would miss the next change.
+    """
+    if (before.content.prose.verdicts, before.content.site) == (now.content.prose.verdicts, now.content.site):
+        return ""
+    return f"\n\n<!-- {time.time_ns()} -->\n"
 
 
 def describe_configuration(language: Language) -> object:

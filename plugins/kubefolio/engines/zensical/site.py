@@ -24,7 +24,7 @@ from kubefolio.engines.zensical.callbacks import answer_from
 from kubefolio.engines.zensical.extensions import watch_macros
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.preview import (
-    catch_up,
+    choose_stamp,
     describe_configuration,
     log_mistakes,
     remove_gone,
@@ -100,6 +100,8 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                 before = times
                 times = _read_times(file.parent, shown.docs)
                 has_metrics = content.kept.poll_metrics()
+                if has_metrics:  # a browser that is still loading a page without them would miss the next change
+                    wait_until_idle()
                 was_saved = content.watched.have_changed() or times != before
                 if was_saved or has_metrics:
                     known = () if was_saved else shown.content.log.reported  # metrics repeat no warning
@@ -109,6 +111,8 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                     written = _write_again(file, project, shown, on_log, with_translations=has_unshown_metrics)
                     has_unshown_metrics &= written is shown  # a mistake has kept them from the pages
                     shown = written
+                    if has_metrics:  # until every page has them, Zensical reports links to the anchors that they bring
+                        wait_until_idle()
             raise PublishError("Zensical has stopped")
         key.close()
         command.silence()
@@ -128,8 +132,7 @@ def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog, *, w
                 command.return_to(shown.content, project)
         answer_from(content)
         remove_gone(project, shown, language)  # first: it also stops if two pages have one address
-        language.write(project)
-        catch_up(project, shown, language)
+        language.write(project, stamp=choose_stamp(shown, language))
         content.check_pages()
     except KubefolioError as error:
         on_log(logging.ERROR, str(error))
