@@ -370,7 +370,7 @@ def _describe_kept(changes: Changes) -> Iterator[Finding]:
     if unhashed := [line.package or line.requirement for line in read_own_requirements() if line.lacks_hash]:
         text = (
             f"there's no hash for {shorten(unhashed, 3)}. pip wants all or none, so ours are left out.\n"
-            "To have pip check them, add --hash to those lines and run this again"
+            "To have pip check them, add a version and --hash for each and for all that it needs, and run this again"
         )
         yield Finding("warning", text, file=REQUIREMENTS)
 
