@@ -310,7 +310,7 @@ def test_macros_and_links_that_need_metrics_are_no_mistakes(site, gated, engine)
     with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
         for name in pages:
             preview.wait_for("<p>Prometheus is still being read.</p>", f"{name}/")
-            assert f"The {name}" in preview.read(f"{name}/").partition("<h1")[2].partition("</h1>")[0]
+            preview.wait_until(lambda name=name: re.search(f"<h1[^>]*>The {name}", preview.read(f"{name}/")))
         preview.wait_for_message("docs/typo.md")
         preview.wait_until(gated.count_readings)
         assert not re.search(r"(sum|loop|field)\.md", preview.log.read_text())

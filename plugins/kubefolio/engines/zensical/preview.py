@@ -17,7 +17,7 @@ from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.core.progress import Wait, report_progress
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
-from kubefolio.engines.zensical.output import divert_output, list_broken_links
+from kubefolio.engines.zensical.output import WARNING, divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
@@ -73,22 +73,27 @@ class MistakeLog(logging.Handler):
                 self._told.add(text)
                 self._on_log(level, text)
 
+    def finish_without_metrics(self, prose: Prose) -> None:
+        """Wait for the pages that lack their metrics, and pass on their mistakes, apart from the anchors."""
+        wait_until_idle()
+        self._unread += self._printed.read()
+        self.tell(prose, with_anchors=False)
+
     def _read_printed(self, *, with_anchors: bool) -> Iterator[str]:
         """Yield the broken links and whatever else Zensical has objected to, once it has stopped printing."""
         if more := self._printed.read():
             self._unread += more
             return
         printed = COLOUR.sub("", self._unread)
+        *reports, rest = _END_OF_REPORT.split(printed)
+        has_stalled = WARNING.search(rest) or (rest and not rest.endswith("\n"))
+        if has_stalled:  # on a busy machine, in the middle of a report or of a line
+            return
         self._unread = ""
+        newest_report = reports[-1] if reports else ""  # each has all broken links, so earlier ones are out of date
         with suppress(OSError, IndexError):  # the page has changed again
-            yield from list_broken_links(_find_last_report(printed), self._docs, with_anchors=with_anchors)
+            yield from list_broken_links(newest_report, self._docs, with_anchors=with_anchors)
         yield from filterfalse(_ROUTINE.match, printed.splitlines())
-
-
-def _find_last_report(printed: str) -> str:
-    """Return Zensical's newest list of broken links. Each has all of them, so earlier ones are out of date."""
-    *reports, unfinished = _END_OF_REPORT.split(printed)
-    return "".join((*reports[-1:], unfinished))
 
 
 @contextmanager

@@ -100,19 +100,19 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
                 before = times
                 times = _read_times(file.parent, shown.docs)
                 has_metrics = content.kept.poll_metrics()
-                if has_metrics:  # a browser that is still loading a page without them would miss the next change
-                    wait_until_idle()
                 was_saved = content.watched.have_changed() or times != before
                 if was_saved or has_metrics:
                     known = () if was_saved else shown.content.log.reported  # metrics repeat no warning
                     if key.was_pressed():
                         shown.content.kept.expire()
                     has_unshown_metrics |= has_metrics
+                    if has_unshown_metrics:  # a browser that is still loading a page would miss the next change
+                        mistakes.finish_without_metrics(shown.content.prose)
                     written = _write_again(file, project, shown, on_log, with_translations=has_unshown_metrics)
+                    if has_unshown_metrics:  # links to their anchors are broken until every page has them
+                        wait_until_idle()
                     has_unshown_metrics &= written is shown  # a mistake has kept them from the pages
                     shown = written
-                    if has_metrics:  # until every page has them, Zensical reports links to the anchors that they bring
-                        wait_until_idle()
             raise PublishError("Zensical has stopped")
         key.close()
         command.silence()
