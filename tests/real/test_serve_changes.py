@@ -86,6 +86,7 @@ def test_an_edited_macro_takes_effect_or_asks_for_a_restart(preview, request, mo
     code = "def define_env(env): env.variables['word'] = '{}'"
     file.write_text(code.format(module))
     if "zensical" in request.node.name:
+        (preview.folder / "main.py").write_text(code.format(module))  # the only module that it started with
         preview.wait_for_message("the macros' old files")
         return
     connect(preview.folder, "basket", macros={"module_name": module})
