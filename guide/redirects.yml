@@ -149,6 +149,9 @@ anchors:
     when-theres-no-version: render-remote-charts
     which-value-wins: render-remote-charts
 
+  how-to/deploy-an-image.md:
+    keep-the-data-current: how-to/keep-the-data-fresh.md
+
   how-to/deploy-with-argo-cd.md:
     choose-how-its-built: deploy-with-argo-cd
     how-live-works: deploy-with-argo-cd
@@ -266,6 +269,7 @@ anchors:
     dependencies: reference/dependencies.md
 
   reference/deployment.md:
+    what-doctor-checks: how-to/deploy-with-argo-cd.md
     what-runs-in-the-tests: contributing/what-the-tests-run.md#deployment
 
   reference/dumps.md:
