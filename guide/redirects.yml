@@ -219,7 +219,7 @@ anchors:
     start-at-a-later-date: how-to/write-your-portfolio.md#show-your-track-record
 
   how-to/simulate-a-node-failure.md:
-    find-what-would-help: reference/dependencies.md#what-would-help
+    find-what-would-help: reference/dependencies.md#node-failures
     how-its-tested: simulate-a-node-failure
     simulate-a-node-failure: reference/dependencies.md#node-failures
     storage-and-databases: simulate-a-node-failure
@@ -258,7 +258,9 @@ anchors:
 
   reference/backups.md:
     backups: reference/backups.md
-    storage: in-the-cluster
+    declared-in-git: answers
+    in-the-cluster: limits
+    storage: limits
 
   reference/claims.md:
     claims: reference/claims.md
@@ -267,6 +269,8 @@ anchors:
 
   reference/dependencies.md:
     dependencies: reference/dependencies.md
+    storage: limits
+    what-would-help: node-failures
 
   reference/deployment.md:
     what-doctor-checks: how-to/deploy-with-argo-cd.md
@@ -332,6 +336,10 @@ anchors:
   reference/protections.md:
     software: reference/backups.md#policies-and-meshes
 
+  reference/resource-usage.md:
+    forecasts: disks-and-volumes
+    requests-and-limits-that-dont-fit: applications
+
   reference/supported-systems.md:
     clones: reference/git.md#clones
     crowdsec: reference/monitoring.md#crowdsec
@@ -352,13 +360,18 @@ anchors:
 
   reference/track-record.md:
     samples: track-record
-    versions: what-a-bar-says
+    versions: track-record
+    what-a-bar-says: track-record
+    whose-years-count: limits
 
   reference/traffic.md:
     gateways: reference/monitoring.md#gateways
     response-time: reference/uptime.md#requests-that-may-have-failed
 
   reference/uptime.md:
+    counting-requests: limits
+    in-the-history: the-timeline
+    measuring-uptime: limits
     if-a-query-fails: reference/troubleshooting.md#if-a-query-fails
     stores: reference/monitoring.md#stores
     uptime: reference/uptime.md

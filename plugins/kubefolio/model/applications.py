@@ -3,8 +3,11 @@
 `facts.grouping` decides which objects form one application. The corrections in `mkdocs.yml` are applied last.
 A unit that runs nothing is no application: it joins the one that it serves, or is listed apart.
 
-With only Git or only the cluster, the lists can differ. Besides the common cases in the manual:
+With only Git or only the cluster, the lists can differ:
 
+- Workloads that only share a folder are one application in Git, and several in the cluster.
+- Manifests that are applied by hand are named after their folder in Git, and their labels or namespace in the cluster.
+- In Git, a remote chart that wasn't rendered is guessed, and can't be split.
 - Only Git can divide an Application or Kustomization whose workloads are unread, or in another cluster.
 - A route to KEDA's interceptor belongs to the application in Git, and to KEDA in the cluster.
 - Git gives the PVCs of a StatefulSet's first 32 replicas.

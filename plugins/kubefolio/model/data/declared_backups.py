@@ -1,5 +1,8 @@
 """What Git alone says about the backups of an application.
 
+The owner's own CronJob counts if it copies a whole mount, as `restic backup /data` does. If Velero itself isn't in Git,
+its node agent and CSI snapshots are assumed to be on.
+
 Database dumps, partial copies and sidecars are listed, but cover no particular volume. The same goes for the backups of
 a database's chart, and those of database operators other than CloudNativePG.
 

@@ -1,4 +1,8 @@
-"""Where a cluster's Secrets come from: who waits for a secret store, and which Secrets have to be there before it."""
+"""Where a cluster's Secrets come from: who waits for a secret store, and which Secrets have to be there before it.
+
+In a rebuild on the private site, an application follows its secret store and that store's server. The first step names
+the Secrets that Argo CD, Flux, secret stores, their servers and backups need.
+"""
 
 import re
 from collections import defaultdict

@@ -9,6 +9,9 @@ Nothing moves without the control plane. A CloudNativePG database moves by promo
 software such as etcd needs a majority of its replicas. Losing the receiver of its logs, metrics or traces doesn't
 affect an application.
 
+An attached `ReadWriteOnce` volume keeps a pod down, unless the pod is force-deleted, as Longhorn's pod deletion policy
+can do. Ceph's volumes survive the loss of one OSD if Ceph is healthy, and has three replicas or two coding chunks.
+
 Unless a pod is sure to stay down, the outcome is "can't tell" in cases such as these:
 
 - Pods compete for room or may be preempted, an autoscaler or an operator decides, or software such as Kafka may need a

@@ -1,4 +1,9 @@
-"""The `exposure` option of `mkdocs.yml`, in which the site's owner states who can reach what."""
+"""The `exposure` option of `mkdocs.yml`, in which the site's owner states who can reach what.
+
+The most specific entry wins: a host at a gateway, an exact host, the longest pattern, an entry point, a Gateway or
+Service, and then a class. An entry under `network` can't make Traefik's `web` or `websecure` private if a public entry
+covers their port. With `others: unknown`, only a plain host or pattern overrules other evidence.
+"""
 
 import json
 from collections.abc import Collection, Iterable

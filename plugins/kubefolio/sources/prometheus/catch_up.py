@@ -1,4 +1,8 @@
-"""Close gaps with the counters of gateways and API servers, which run on while Prometheus is down."""
+"""Close gaps with the counters of gateways and API servers, which run on while Prometheus is down.
+
+If a gateway counted its usual traffic without errors, the gap counts as up. With half the traffic, half of the gap
+stays unobserved.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator
