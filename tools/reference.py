@@ -105,10 +105,9 @@ def list_rules() -> Iterator[str]:
 
 
 _DELIVERY = (
-    "Applications only start in a given order if Flux waits for their dependencies, or Argo CD updates an "
-    "ApplicationSet with progressive syncs on. Argo CD ignores sync waves between the applications that an "
-    "ApplicationSet generates, so the Delivery page shows the intended order, and says that nothing "
-    "enforces it."
+    "The Delivery page shows the order in which applications should start, and says if nothing enforces it. "
+    "Flux enforces it by waiting for dependencies. Argo CD ignores sync waves between the applications of an "
+    "ApplicationSet, unless you turn on progressive syncs."
 )
 
 
@@ -116,9 +115,8 @@ def list_statements() -> Iterator[str]:
     """Yield the page of the protections."""
     text = (
         "The Checks page lists protections for the whole cluster, such as backups and mutual TLS. kubefolio "
-        "only says that a protection works if the cluster has shown it working: a policy, a label or a schedule"
-        " alone isn't enough. [Exposure](exposure.md), [health](applications.md#health) and "
-        "[uptime](uptime.md) have their own rules."
+        "only says that a protection works if the cluster has shown it working. A policy, a label or a schedule "
+        "alone isn't enough."
     )
     yield from head(
         "Required evidence", "What kubefolio says about security, storage, availability and delivery.", text
@@ -128,7 +126,7 @@ def list_statements() -> Iterator[str]:
             "",
             f"## {topic}",
             "",
-            row("Protection", "Evidence that it works", "What the site says without that evidence"),
+            row("Protection", "Evidence that it works", "Result without that evidence"),
             row(*["---"] * 3),
         )
         for statement in STATEMENTS:
@@ -140,10 +138,9 @@ def list_statements() -> Iterator[str]:
 def list_pages() -> Iterator[str]:
     """Yield the page of the generated pages."""
     text = (
-        "Add the pages that you want to `nav` in `mkdocs.yml`. Each application also has its own page. If Git has "
-        "several [environments](git.md#environments), add `environments/index.md`. With the "
-        "[`clusters` option](../how-to/connect-several-clusters.md), add `clusters/index.md` instead, "
-        "because each cluster's pages, including its Environments page, are below that cluster."
+        "Add the pages that you want to `nav` in `mkdocs.yml`. If Git has several "
+        "[environments](git.md#environments), add `environments/index.md` too. With "
+        "[several clusters](../how-to/connect-several-clusters.md), add `clusters/index.md` instead of that page."
     )
     yield from head("Generated pages", "Every page that kubefolio writes, and the sources it uses.", text)
     yield from ("", row("Page", "Path for `nav`", "Sources"), row(*["---"] * 3))
@@ -168,9 +165,8 @@ On the public site, visitors read a label in place of each name that you
 
 Your own pages show the same labels if they print names from `facts`.
 
-The number in a label can change when you add or remove a node or an application. That's why URLs, JSON files and the
-history use aliases such as `name-7dk2m9q`, which never change, and the feed of changes only says
-"A private application". In your own files, refer to something by its real name or its alias, not by its label."""
+The number in a label can change when you add or remove a node or an application, so never use a label in your own
+files. Use the real name, or an alias such as `name-7dk2m9q`. Aliases never change, so URLs use them too."""
 
 
 def _pages() -> list[Page]:
@@ -192,6 +188,9 @@ _TOPICS = {
 _TOPIC_BY_PREFIX = {prefix: topic for topic, prefixes in _TOPICS.items() for prefix in prefixes.split()}
 _LONGER_WINDOWS = ("90d", "365d")
 _RULE_PAGES = {
+    ("applications.total",): "applications.md#what-belongs-together",
+    ("applications.healthy", "applications.degraded"): "applications.md#health",
+    ("applications.synced", "applications.out_of_sync"): "applications.md#as-in-git",
     ("api.", "probes."): "uptime.md",
     ("traffic.",): "uptime.md#traffic",
     ("backups.",): "backups.md#results",
@@ -211,6 +210,7 @@ def list_measures() -> Iterator[str]:
         "Use its name in [claims](../how-to/check-your-claims.md), "
         "in `measure()` and for [badges](../how-to/keep-your-readme-true.md#add-badges). "
         "You can [add your own](../how-to/add-your-own-measures.md). "
+        "A linked name leads to the full rules.\n\n"
         "A measure marked with `@` can be limited to one application, as in `pods.restarts@immich`. "
         "An application's version is `version@immich`."
     )
@@ -228,24 +228,38 @@ def _describe_measures(measures: list[Measure]) -> Iterator[tuple[str, str]]:
     checks = [f"scorecard.{rule.id.replace('-', '_')}" for rule in RULES]
     ids = {measure.id for measure in measures}
     for measure in measures:
-        stem, _, window = measure.id.rpartition(".")
+        window = measure.id.rpartition(".")[2]
         if measure.id == checks[0]:
             names = ", ".join(f"`{name}`" for name in checks)
             yield names, "Share of the checked applications that pass [that check](checks.md)."
         elif measure.id not in checks and window not in _LONGER_WINDOWS:
-            others = [f"`.{other}`" for other in _LONGER_WINDOWS if f"{stem}.{other}" in ids]
-            names = ", ".join([f"`{measure.id}`", *others]) + (" `@`" if measure.per_application else "")
-            yield names, _define(measure)
+            yield _name(measure, ids), _define(measure)
+
+
+def _name(measure: Measure, ids: set[str]) -> str:
+    """Return a measure's name, with a link to its rules, its other windows, and a period that its definition lacks."""
+    page = _find_rule_page(measure)
+    name = f"[`{measure.id}`]({page})" if page else f"`{measure.id}`"
+    stem = measure.id.rpartition(".")[0]
+    other_windows = [f"`.{window}`" for window in _LONGER_WINDOWS if f"{stem}.{window}" in ids]
+    text = ", ".join([name, *other_windows])
+    if measure.per_application:
+        text += " `@`"
+    period = re.search(r"(\d+) (hours|days)$", measure.title)
+    if period and f" {period[1]} " not in _define(measure):
+        text += f" (last {period[0]})"
+    return text
 
 
 def _define(measure: Measure) -> str:
-    """Return a measure's definition with its period. If a page has its rules, a link replaces all but one sentence."""
-    page = next((page for starts, page in _RULE_PAGES.items() if measure.id.startswith(starts)), None)
-    text = re.split(r"(?<=\.) ", measure.definition)[0] if page else measure.definition
-    period = re.search(r"(\d+) (hours|days)$", measure.title)
-    if period and f" {period[1]} " not in text:
-        text += f" It covers the last {period[0]}."
-    return f"{text} See [the rules]({page})." if page else text
+    """Return a measure's definition; only its first sentence if another page has its rules."""
+    if _find_rule_page(measure):
+        return re.split(r"(?<=\.) ", measure.definition)[0]
+    return measure.definition
+
+
+def _find_rule_page(measure: Measure) -> str | None:
+    return next((page for starts, page in _RULE_PAGES.items() if measure.id.startswith(starts)), None)
 
 
 def _prefix(measure: Measure) -> str:

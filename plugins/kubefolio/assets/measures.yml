@@ -5,8 +5,8 @@ measures:
   - id: pods.startup_time
     title: Mean time to start a pod, 7 days
     definition: >-
-      From a pod's creation until all its containers run, with image pulls and init containers. It may not be ready
-      yet. The pods of Jobs count; while a pod is stuck in Pending, it's a lower bound.
+      Mean time from a pod's creation until all its containers run, even if they aren't ready yet. The pods of Jobs
+      count too. While a pod is stuck in Pending, it's a lower bound.
     unit: seconds
     window: 7d
     query: >-

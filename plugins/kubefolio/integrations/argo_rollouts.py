@@ -64,8 +64,8 @@ def _name_deployment(kind: str | None, name: str | None) -> Text:
 INTEGRATION = Integration(
     name="Argo Rollouts",
     understood=(
-        "Rollouts, which are counted and checked like Deployments, including those with a `workloadRef`. The "
-        "site shows paused and aborted updates, but not the results of an analysis."
+        "Rollouts, which are treated like Deployments. The site shows paused and aborted updates, but not analysis "
+        "results."
     ),
     kinds=(
         workload_kind(

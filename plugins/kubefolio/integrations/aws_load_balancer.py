@@ -106,9 +106,8 @@ def _describe_bindings(field: str, version: str) -> Kind:
 INTEGRATION = Integration(
     name="AWS Load Balancer Controller",
     understood=(
-        "The annotations for a load balancer's scheme and HTTPS, the allow lists of Ingresses whose class has "
-        "`alb` in its name, and your own TargetGroupBindings. IngressClassParams, actions and the rules of "
-        "security groups aren't read."
+        "A load balancer's scheme, HTTPS and allow lists, and your own TargetGroupBindings. IngressClassParams, "
+        "actions and security groups aren't read."
     ),
     kinds=(
         _describe_bindings("target_group_bindings", "elbv2.k8s.aws/v1beta1"),

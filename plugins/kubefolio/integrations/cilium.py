@@ -197,7 +197,7 @@ CILIUM = {"rules": convert(cilium_rules, "spec", "specs", "metadata.namespace"),
 
 INTEGRATION = Integration(
     name="Cilium",
-    understood=("Whether policies for pods deny by default or allow all traffic; policies for nodes are left out."),
+    understood="Whether a policy for pods denies by default or allows all traffic.",
     kinds=(
         Kind("cilium_policies", "cilium.io/v2 CiliumNetworkPolicy", **CILIUM),
         Kind("cilium_clusterwide_policies", "cilium.io/v2 CiliumClusterwideNetworkPolicy", **CILIUM),

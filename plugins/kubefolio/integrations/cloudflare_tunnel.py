@@ -93,8 +93,7 @@ def _find_host_header(section: Mapping[str, Any]) -> str:
 INTEGRATION = Integration(
     name="Cloudflare Tunnel",
     understood=(
-        "Its host rules, from its metrics port or from Git, and DNS records that point to it, "
-        "but neither Cloudflare Access nor private networks."
+        "The tunnel's rules, and the DNS records that point to it. Cloudflare Access and private networks aren't read."
     ),
     forwarders=(
         Forwarder(

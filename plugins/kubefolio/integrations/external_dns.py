@@ -98,8 +98,7 @@ def _index_records(facts: FactSet) -> Mapping[str, list[str]]:
 INTEGRATION = Integration(
     name="external-dns",
     understood=(
-        "The host names of Services, and whether a host's DNS record points to a tunnel or an IP address. "
-        "DNSEndpoints are read too."
+        "The host names of Services and DNSEndpoints, and whether a record points to a tunnel or an IP address."
     ),
     kinds=(
         Kind(

@@ -79,7 +79,7 @@ def _read_hosts(provider: _ProviderWire | None) -> tuple[Untrusted, ...]:
 
 INTEGRATION = Integration(
     name="External Secrets",
-    understood="Whether an ExternalSecret is synced, never what it contains; the server and the login of each store.",
+    understood="Whether an ExternalSecret is synced, and which store it uses. Its contents are never read.",
     safeguard_fields={"vault": "external_secrets"},
     list_safeguards=_list_safeguards,
     kinds=(

@@ -312,10 +312,7 @@ def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:
 
 INTEGRATION = Integration(
     name="Flux",
-    understood=(
-        "Kustomizations and HelmReleases with their inventory, history, drift detection and repository; a Bucket "
-        "or a HelmChart is only known by its name."
-    ),
+    understood="Kustomizations and HelmReleases with their inventory, history, drift detection and repository.",
     list_deliveries=list_deliveries,
     safeguard_fields={"decryption": "flux_kustomizations"},
     list_safeguards=_list_safeguards,

@@ -344,10 +344,7 @@ def _list_class_parameters(release: Release) -> Iterator[tuple[str, Body]]:
 
 INTEGRATION = Integration(
     name="Longhorn",
-    understood=(
-        "Volumes, replicas, disks, and the policy for deleting the pods of a failed node. Each volume's last "
-        "backup counts as long as the backup target is available."
-    ),
+    understood="Volumes, replicas, disks and backups. A backup only counts while its target is available.",
     kinds=(
         SETTINGS,
         Kind(

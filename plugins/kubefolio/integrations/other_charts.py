@@ -64,9 +64,6 @@ _CHARTS = (
 
 INTEGRATION = Integration(
     name="Other charts",
-    understood=(
-        "For some popular Helm charts, which values define volumes, Services and hosts, so that these are known"
-        " without rendering the chart."
-    ),
+    understood="The volumes, Services and hosts of some popular Helm charts, without rendering them.",
     charts=_CHARTS,
 )

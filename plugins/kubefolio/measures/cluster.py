@@ -94,7 +94,7 @@ def _age(facts: FactSet) -> Value:
 
 
 def _node_text(name: str, title: str, what: str, field: str) -> Measure:
-    definition = f"{what} of the nodes. If they differ, with the number of nodes for each."
+    definition = f"{what} of the nodes."
     return Measure(
         f"nodes.{name}", title, definition, lambda f: distinct(getattr(node, field) for node in f.nodes.known), "text"
     )
@@ -225,8 +225,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
             f"{resource}.requested",
             f"{title} requested",
             f"Sum of the {resource} requests of the unfinished pods on nodes that are ready and not virtual, as the "
-            "scheduler counts them: with sidecars and overhead, and with an init container's request if that is "
-            "greater.",
+            "scheduler counts them.",
             requested,
             unit,
             adds_up=True,

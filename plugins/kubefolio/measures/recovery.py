@@ -318,7 +318,7 @@ def build_measures(past: History) -> tuple[Measure, ...]:
         Measure(
             "restores.age",
             "Time since the last restore",
-            "Whole days since Velero last completed a restore, as a test or not. It may have been a part of a backup.",
+            "Whole days since Velero last completed a restore. Tests and restores of part of a backup count too.",
             partial(_measure_restore_age, recorded),
             "days",
         ),

@@ -14,10 +14,8 @@ from kubefolio.measures.coverage import describe_part
 from kubefolio.model.applications import applications
 
 WHAT = "Upgrades of Kubernetes, the operating system or an application that the history recorded in the last year."
-HIT = (
-    "Upgrades in the last year with an outage on any day from the last snapshot of the old version to the first of "
-    "the new one."
-)
+HIT = "Upgrades in the last year with an outage on any day on which the upgrade may have happened."
+"""Those days run from the last snapshot of the old version to the first of the new one."""
 _MINUTE = timedelta(minutes=1)
 
 

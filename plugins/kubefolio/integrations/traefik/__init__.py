@@ -252,8 +252,8 @@ _RANGES = ("spec.ipAllowList.sourceRange", "spec.ipWhiteList.sourceRange")
 INTEGRATION = Integration(
     name="Traefik",
     understood=(
-        "The entry points and providers in Traefik's arguments, which routes it serves or rejects, sign-in and "
-        "IP allow lists. Its configuration files aren't read, and only OIDC plugins are understood."
+        "Entry points, routes, sign-in and IP allow lists. kubefolio reads Traefik's arguments, but not its "
+        "configuration files. It only understands plugins for OIDC."
     ),
     kinds=(
         Kind("ingress_routes", f"{TRAEFIK} IngressRoute", **TRAEFIK_ROUTE),

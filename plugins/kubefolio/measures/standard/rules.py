@@ -298,9 +298,8 @@ RULES: tuple[Rule, ...] = (
     Rule(
         id="own-namespace",
         title="Own namespace",
-        why="Quotas, network policies and permissions apply to a namespace. Applications that share one share them all,"
-        " and deleting the namespace deletes both.",
-        checked="No other application runs workloads in its namespaces, and it runs none in default, kube-public or "
+        why="Applications in one namespace share its quotas, policies and permissions, and are deleted with it.",
+        checked="The application has its namespaces to itself, and doesn't run in default, kube-public or "
         "kube-node-lease.",
         fix="Give it a destination namespace of its own. Its volume claims won't move with it, so save their data "
         "first. If sharing is intended, as in kube-system or a monitoring stack, exempt it and say why.",
@@ -310,7 +309,7 @@ RULES: tuple[Rule, ...] = (
         id="service-account",
         title="Own service account",
         why="If you give the default service account a permission, every pod that uses it gets it too.",
-        checked="Each workload has a service account other than default, or its pods don't get the token of default.",
+        checked="No workload mounts the token of the default service account.",
         fix="If a workload never calls the API server, set automountServiceAccountToken: false. Otherwise, create a "
         "ServiceAccount with the permissions that it needs, and set the pod's serviceAccountName.",
         check=check_service_account,
@@ -318,19 +317,21 @@ RULES: tuple[Rule, ...] = (
     Rule(
         id="network-policy",
         title="Default-deny network policy",
-        why="Without a policy, every pod can connect to every other. An attacker in one can reach them all.",
-        checked="A network policy of Kubernetes or Cilium selects each workload and denies ingress by default, none "
-        "allows all ingress, and the cluster enforces policies. Pods on the host network fail: policies don't apply "
-        "to them.",
-        fix="Your network plugin has to enforce policies. Add one for each connection that you allow, then one with "
-        "podSelector: {} and policyTypes: [Ingress]. Leave out empty rules (- {}): they allow everything.",
+        why="Without a policy, an attacker in one pod can connect to every other pod.",
+        checked="A Kubernetes or Cilium policy denies ingress to each workload by default, and no policy allows all "
+        "ingress. The cluster must enforce policies. Pods on the host network fail, because policies don't "
+        "apply to them.",
+        fix="Use a network plugin that enforces policies. Add a policy for each connection that you allow. Then deny "
+        "the rest with podSelector: {} and policyTypes: [Ingress]. Avoid empty rules (- {}), which allow "
+        "everything.",
         check=check_network_policy,
         thresholds=frozenset({"directions"}),
     ),
     Rule(
         id="disruption-budget",
         title="Disruption budget",
-        why="Draining a node for an upgrade evicts its pods. With a budget, Kubernetes waits until enough others run.",
+        why="Draining a node evicts its pods. With a budget, Kubernetes first waits until enough replicas run "
+        "elsewhere.",
         checked="A PodDisruptionBudget selects each Deployment, StatefulSet and Rollout with two or more replicas. "
         "A budget can't protect a single replica; it would only block the drain.",
         fix="Add a PodDisruptionBudget with the workload's selector and maxUnavailable: 1. If only one node can run "
@@ -341,8 +342,7 @@ RULES: tuple[Rule, ...] = (
     Rule(
         id="requests",
         title="Resource requests",
-        why="The scheduler places a pod by its requests. Without them, it can land on a full node, and it's evicted "
-        "first.",
+        why="A pod without requests can be scheduled on a full node, and it's the first to be evicted.",
         checked="Each container and init container requests CPU and memory. Limits, pod-level resources and the "
         "defaults of a LimitRange count too.",
         fix="Set resources.requests for each container. Start with what it used over the last week.",
@@ -352,8 +352,8 @@ RULES: tuple[Rule, ...] = (
     Rule(
         id="limits",
         title="Memory limits",
-        why="A container without a memory limit can use all memory of its node, and the kernel then kills others. CPU "
-        "needs no limit, because requests share it fairly.",
+        why="A container without a memory limit can use up its node's memory. CPU needs no limit, because requests "
+        "share it fairly.",
         checked="Each container and init container has a memory limit: its own, its pod's or that of a LimitRange.",
         fix="Set resources.limits.memory for each container.",
         check=lambda subject: _check_amounts(subject, {"memory"}, "limits"),
@@ -386,9 +386,9 @@ RULES: tuple[Rule, ...] = (
         title="Exposed through a route",
         why="A gateway or Ingress controller handles host names, certificates and filters. A NodePort or a "
         "separate load balancer bypasses it.",
-        checked="All its Ingresses and routes use TLS, their own or the gateway's, and it has no Service of type "
-        "NodePort or LoadBalancer. Redirects, rejected routes and host ports don't count. Gateways and Ingress "
-        "controllers themselves are left out.",
+        checked="All its Ingresses and routes use TLS, and it has no Service of type NodePort or LoadBalancer. TLS at "
+        "the gateway is enough. The check ignores redirects, rejected routes, host ports, and the gateways "
+        "and Ingress controllers themselves.",
         fix="Change the Service to ClusterIP, and add an Ingress with TLS, or an HTTPRoute to an HTTPS listener. "
         "If it doesn't serve HTTP, as with DNS or a game server, exempt it and say why.",
         check=check_route,
@@ -426,7 +426,7 @@ RULES: tuple[Rule, ...] = (
     Rule(
         id="no-host-access",
         title="No host access",
-        why="A privileged container, or one on the host's network or with its processes, can take over the node.",
+        why="A container that's privileged, or that shares the host's network or processes, can take over the node.",
         checked="Each workload meets the baseline Pod Security Standard: no privileged containers, host namespaces, "
         "hostPath volumes, host ports, extra capabilities, unsafe sysctls or unconfined profiles.",
         fix="Remove the fields that the check names. If the application needs them, as network and storage "

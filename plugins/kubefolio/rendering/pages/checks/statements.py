@@ -65,10 +65,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("All exposed applications use TLS"),
         mark("Every exposed application uses TLS on all routes, and has no Service of type NodePort or LoadBalancer."),
-        (
-            '"Works partly" or "Partly verified". The site counts applications with TLS, host ports, an exemption'
-            " or unknown exposure."
-        ),
+        '"Works partly" or "Partly verified".',
         find_ways_in,
         (*WORKLOAD_FIELDS, *ROUTE_FIELDS, "services"),
     ),
@@ -77,21 +74,15 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Known attackers are blocked"),
         mark("In the last 24 hours, a bouncer counted a block, or CrowdSec answered a bouncer with a decision."),
-        (
-            '"Not verified". The site names the counters that stayed at 0. Without counters, it shows how many '
-            "addresses CrowdSec lists."
-        ),
+        '"Not verified", even if CrowdSec lists addresses.',
         find_blocked_attackers,
     ),
     Statement(
         "policies",
         "Security",
         mark("Pods can't reach each other freely"),
-        mark("A refused packet, as Cilium's metrics in Prometheus count them."),
-        (
-            '"Not verified". The site shows how many applications have a default-deny policy, and whether the '
-            "network plugin enforces policies."
-        ),
+        mark("Cilium's metrics in Prometheus show a refused packet."),
+        '"Not verified", even if you have network policies.',
         find_isolation,
         (*WORKLOAD_FIELDS, "pods"),
     ),
@@ -99,11 +90,8 @@ STATEMENTS: tuple[Statement, ...] = (
         "mesh",
         "Security",
         mark("Traffic between pods is encrypted"),
-        mark("An encrypted connection, as Istio's metrics in Prometheus count them."),
-        (
-            "\"Not verified\". The site shows how many pods have the mesh's proxy and refuse plain text. In Istio's "
-            "ambient mode, a pod only counts if a ztunnel runs on its node. A label alone doesn't count."
-        ),
+        mark("Istio's metrics in Prometheus show an encrypted connection."),
+        '"Not verified", even if the pods are in the mesh.',
         find_encryption,
         ("pods",),
     ),
@@ -112,10 +100,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Storage",
         mark("Volumes are fully replicated"),
         mark("Longhorn has all replicas of the volume on at least two nodes, or Ceph has all those of its pool."),
-        (
-            '"Works partly". The site shows how many volumes have all their replicas. For storage other than '
-            "Longhorn and Ceph, the answer is not known."
-        ),
+        '"Works partly". For other storage, the answer is not known.',
         find_replicas,
         ("volume_claims",),
     ),
@@ -140,7 +125,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "control-plane",
         "Availability",
         mark("The control plane survives the loss of a node"),
-        mark("Without one of them, the healthy etcd members are still a majority."),
+        mark("If one etcd member fails, the healthy ones are still a majority."),
         (
             '"Not verified", if etcd has three or more members but too few are healthy. "Works partly", if only one'
             " API server is ready."
