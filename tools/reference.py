@@ -188,7 +188,6 @@ _TOPICS = {
 _TOPIC_BY_PREFIX = {prefix: topic for topic, prefixes in _TOPICS.items() for prefix in prefixes.split()}
 _LONGER_WINDOWS = ("90d", "365d")
 _RULE_PAGES = {
-    ("applications.total",): "applications.md#what-belongs-together",
     ("applications.healthy", "applications.degraded"): "applications.md#health",
     ("applications.synced", "applications.out_of_sync"): "applications.md#as-in-git",
     ("api.", "probes."): "uptime.md",
