@@ -18,6 +18,7 @@ RUN python3 -m venv /opt/uv \
 COPY pyproject.toml README.md LICENSE ./
 COPY plugins plugins
 COPY hooks hooks
+COPY guide guide
 COPY tools/project.py tools/
 COPY deploy/chart deploy/chart
 COPY examples/homelab/snapshot.json examples/homelab/history.jsonl examples/homelab/

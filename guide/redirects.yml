@@ -1,4 +1,4 @@
-# Addresses of earlier releases, and where they lead now. tools/redirects.py reads this file, and follows chains.
+# Addresses of earlier releases, and where they lead now. hooks/redirects.py reads this file, and follows chains.
 
 # Old file: new file, or the section that it became.
 pages:

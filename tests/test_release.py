@@ -30,5 +30,5 @@ def test_the_projects_url_is_set_in_one_file() -> None:
     listed = subprocess.run(["git", "grep", "-lF", named], cwd=ROOT, capture_output=True, text=True, check=False)
     if listed.returncode > 1:
         pytest.skip("not a git checkout")
-    manual = re.compile(r"guide/docs/.*|tools/reference\.py")  # which has the right one when it's built
+    manual = re.compile(r"guide/.*")  # which has the right one when it's built
     assert [one for one in listed.stdout.splitlines() if not manual.fullmatch(one)] == ["deploy/chart/Chart.yaml"]

@@ -46,13 +46,13 @@ def _new_user(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONIOENCODING", "cp1252")
 
 
-def preview(*command: str | Path) -> str:
-    """Run a command that serves a site, and return the site's page about the architecture."""
+def preview(*command: str | Path, path: str = "/architecture/") -> str:
+    """Run a command that serves a site, and return the page at a path below the address that it prints."""
     with subprocess.Popen([*command, "--port=0"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE) as server:
         try:
             for line in server.stdout:
                 if address := re.search(rb"Open (http://\S+)", line):
-                    return urllib3.request("GET", f"{address[1].decode()}/architecture/").data.decode()
+                    return urllib3.request("GET", address[1].decode() + path).data.decode(errors="replace")
         finally:
             server.terminate()
     pytest.fail("it ended without serving")
@@ -73,6 +73,12 @@ def test_the_wheel_has_the_compiled_templates(wheel):
 
 def test_try_shows_the_demo(program):
     assert "Talos" in preview(program, "try")
+
+
+def test_guide_opens_at_a_page_and_has_no_link_that_makes_the_browser_ask_github(program):
+    page = preview(program, "guide", "check-your-claims", path="")
+    assert "<title>Check your claims" in page
+    assert 'data-md-component="source"' not in page
 
 
 def test_a_new_site_is_complete_and_can_be_served_and_built(program):

@@ -1,22 +1,14 @@
-"""The manual's reference pages that are made from code: `make reference` writes them, and they're committed.
-
-It's also a hook of `guide/mkdocs.yml`, which adds the project's address and the JSON schemas.
-"""
+"""The manual's reference pages that are made from code: `make reference` writes them, and they're committed."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 from html import escape
-from importlib import resources
-from importlib.metadata import metadata
 from inspect import cleandoc
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import click
-from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.structure.files import File, Files
 
 from kubefolio.cli import COMMANDS, load_command, main
 from kubefolio.facts.factset import FactSet, readings
@@ -59,15 +51,15 @@ def row(*cells: str) -> str:
 
 
 def list_commands() -> Iterator[str]:
-    """Yield the page of the commands. Options that all but `try` have are listed once."""
+    """Yield the page of the commands. Options that all commands for a site have are listed once."""
     commands = [load_command(name) for name in COMMANDS]
     settings = main.context_settings  # a command keeps the help option of its first context
     contexts = [click.Context(command, info_name=f"kubefolio {command.name}", **settings) for command in commands]
     rows = {context.command.name: list(_list_options(context)) for context in contexts}
-    common = [line for line in rows["build"] if all(line in rows[name] for name in rows if name != "try")]
+    common = [line for line in rows["build"] if all(line in rows[name] for name in rows.keys() - {"try", "guide"})]
     text = (
         "Each command also prints this help with `--help`. Its options override those in [`mkdocs.yml`](options.md). "
-        "All commands take these options, but `try` has no `-C`, `--from` or `-f`:"
+        "All commands except `guide` take these options, but `try` has no `-C`, `--from` or `-f`:"
     )
     yield from head("Commands", "Every command with its options.", text)
     yield from ("", *_OPTIONS_HEAD, *common, row("`-f, --config-file FILE`", "Use this file instead of `mkdocs.yml`."))
@@ -272,30 +264,6 @@ FILES = {
     "checks.md": list_rules,
     "required-evidence.md": list_statements,
 }
-
-
-PLACEHOLDER = "example/kubefolio"
-"""What the manual calls the project's repository until it's built."""
-ABOUT = metadata("kubefolio")
-ADDRESS = next(one for one in ABOUT.get_all("Project-URL", ()) if one.startswith("Source")).partition(", ")[2]
-
-
-def on_config(config: MkDocsConfig) -> MkDocsConfig:
-    """Link the project, whose address is set elsewhere."""
-    config.repo_url, config.repo_name = ADDRESS, "GitHub"
-    return config
-
-
-def on_page_markdown(markdown: str, **_: object) -> str:
-    """Name the project's repository and version."""
-    return markdown.replace(PLACEHOLDER, urlsplit(ADDRESS).path.strip("/")).replace("v1.9.0", f"v{ABOUT['Version']}")
-
-
-def on_files(files: Files, config: MkDocsConfig) -> Files:
-    """Add the JSON schemas to the manual."""
-    for schema in (resources.files("kubefolio") / "assets/starter/.schemas").iterdir():
-        files.append(File.generated(config, f"schemas/{schema.name}", content=schema.read_text("utf-8")))
-    return files
 
 
 def render_pages() -> dict[Path, str]:

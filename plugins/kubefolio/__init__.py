@@ -1,4 +1,4 @@
-"""kubefolio: a site about a Kubernetes cluster that cannot lie and cannot leak.
+"""kubefolio: generate a documentation and portfolio site from a Kubernetes cluster and its GitOps repository.
 
 Data flows one way: `sources` read `facts`, `privacy` redacts them, `integrations` turn them into evidence, `model` and
 `measures` draw conclusions, and `rendering` writes pages. `pipeline` runs these steps for `cli` and for each site

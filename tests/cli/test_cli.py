@@ -47,6 +47,12 @@ def test_every_command_has_help(name: str) -> None:
     assert run(name, "-h").exit_code == 0
 
 
+def test_guide_suggests_a_page_for_a_misspelt_one() -> None:
+    result = run("guide", "thread-model")
+    assert result.exit_code == 2
+    assert "unknown page 'thread-model'. Did you mean 'threat-model'?" in result.stderr
+
+
 @pytest.mark.slow
 def test_start_up_imports_no_commands_and_snapshot_no_pages() -> None:
     code = (

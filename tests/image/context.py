@@ -18,7 +18,7 @@ from tests.scenarios.planted import Plant, of_kinds
 PLANTED: tuple[Plant, ...] = (*of_kinds(*READ), *LISTED)
 """Private values in the snapshot, in every text field."""
 _SHARED = (
-    *("plugins", "hooks", "tools", "requirements", "deploy/chart"),
+    *("plugins", "hooks", "guide", "tools", "requirements", "deploy/chart"),
     *("pyproject.toml", "README.md", "LICENSE", "nginx.conf", "Dockerfile"),
 )
 _EXAMPLE = ("snapshot.json", "history.jsonl")

@@ -78,7 +78,7 @@ def test_the_second_release_shares_the_builder_but_no_route_or_volume(way):
 
 @pytest.mark.slow
 def test_a_team_is_led_to_a_private_site_without_a_public_one(tmp_path, monkeypatch):
-    assert '"Run the private site" in the guide' in init("--team", "--name=Ops", str(tmp_path / "ops"))
+    assert "kubefolio guide run-the-private-site" in init("--team", "--name=Ops", str(tmp_path / "ops"))
     monkeypatch.chdir(tmp_path / "ops")
     for _ in range(2):
         assert "no route leads" not in init("--deploy=argocd", "--private")

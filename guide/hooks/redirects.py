@@ -14,7 +14,7 @@ from mkdocs.structure.pages import Page
 
 log = logging.getLogger("mkdocs.hooks.redirects")
 
-_REDIRECTS = yaml.safe_load((Path(__file__).parents[1] / "guide/redirects.yml").read_text("utf-8"))
+_REDIRECTS = yaml.safe_load((Path(__file__).parents[1] / "redirects.yml").read_text("utf-8"))
 # The refresh works without JavaScript. The script also follows the anchor, which a refresh drops.
 _REDIRECT_PAGE = """\
 <!doctype html>
