@@ -248,6 +248,16 @@ anchors:
     link-previews-and-search-engines: link-previews-diagrams-and-tabs
     link-previews-diagrams-and-tabs: colours-fonts-print
 
+  threat-model/index.md:
+    from-whom: whats-protected
+    limits: ways-to-leak-anyway
+    what-twins-prove: contributing/tests-of-the-threat-model.md#twins
+
+  tutorials/your-first-site.md:
+    make-it-yours: create-the-site
+    publish-it: build-the-public-site
+    see-it: tutorials/take-a-tour.md#see-your-own-cluster
+
   index.md:
     guide: index.md
 
