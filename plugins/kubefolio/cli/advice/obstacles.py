@@ -98,7 +98,7 @@ class Obstacles:
             return _collect(_WEAK_POINTS[name], self._private_clusters, cluster)
         if edition.decisions.gaps == "publish" or edition.facts.example:
             return _collect(_WEAK_POINTS[name], edition.clusters, cluster)
-        return ["What stands in its way is private. To see it: kubefolio check --private"]
+        return ["The details are private. To see them: kubefolio check --private"]
 
     @cached_property
     def _private_clusters(self) -> Fleet:
