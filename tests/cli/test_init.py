@@ -137,9 +137,16 @@ def test_a_team_is_asked_for_no_role():
 def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
     said = run("init", ".", "--name", "Ann", answers=["", "", "2", "", ""])
-    assert "argocd builds in your cluster" in said
+    assert "A pod in your cluster builds the site and serves it." in said
     assert Path("mkdocs.yml").exists()
     assert [path for path in ("deploy", "vendor/kubefolio", ".github") if Path(path).exists()] == []
+
+
+def test_a_wrong_way_to_publish_is_asked_again_with_the_reason():
+    write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
+    said = run("init", ".", "--name", "Ann", answers=["", "flux", "", "2", "", ""])
+    assert "'flux' isn't one of the answers. Type argocd, image, pages, own or none." in said
+    assert said.count("How do you want to publish the site?") == 1
 
 
 @pytest.mark.parametrize("site", SITES)

@@ -118,6 +118,14 @@ def test_each_host_on_the_internet_is_offered(folder: Path, terminal: str, keys:
 
 
 @pytest.mark.slow
+def test_the_answer_private_does_not_publish_a_name(folder: Path) -> None:
+    write_snapshot(facts("wiki-of-smith"), folder / "private.json")
+    shown = type_in("private\n", *["\n"] * 4, terminal="dumb")
+    assert "'private' isn't one of the answers. Type publish, alias or hide." in shown
+    assert read_decisions(folder).names.publish == ()
+
+
+@pytest.mark.slow
 def test_the_suggestions_publish_no_host_but_that_of_the_site(folder: Path) -> None:
     with (folder / "mkdocs.yml").open("a") as config:
         config.write("site_url: https://cv.zorg.dev/\n")

@@ -13,6 +13,7 @@ from kubefolio.claims.ledger import TypedTarget
 from kubefolio.claims.results import MY_WORD, read_target
 from kubefolio.cli.advice.scraping import advise_on_value
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.choices import ask_yes_or_no
 from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.core.errors import LedgerError
 from kubefolio.core.terminal import plain
@@ -172,4 +173,4 @@ def describe_today(verdict: Verdict) -> str:
 
 def confirm(question: str) -> bool:
     """Ask a question whose answer is no by default."""
-    return input(f"  {plain(question)} [no]  ").strip().lower() in ("y", "yes")
+    return ask_yes_or_no(plain(question), default=False)

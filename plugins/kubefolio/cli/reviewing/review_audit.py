@@ -11,6 +11,7 @@ import msgspec
 
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.choices import ask_yes_or_no
 from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
 from kubefolio.core.terminal import plain
@@ -53,8 +54,8 @@ def review_audit(site: OwnSite, *, asks: bool, repeats: bool) -> list[Finding]:
     decisions = before
     if offer:
         click.echo(textwrap.indent(f"\n{offer[0].text}", "  "), err=True)
-        answer = input("  Keep it private, and show only the results that you choose? [yes]  ").strip().lower()
-        decisions = msgspec.structs.replace(decisions, audit="publish" if answer in ("n", "no") else "hide")
+        hides = ask_yes_or_no("Keep it private, and show only the results that you choose?", default=True)
+        decisions = msgspec.structs.replace(decisions, audit="hide" if hides else "publish")
     is_first = bool(offer) or site.settings.public is None
     if decisions.audit == "hide" and (is_first or repeats):
         picked = _pick(_list_verified(site), decisions.protections)

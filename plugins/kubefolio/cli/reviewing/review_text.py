@@ -13,6 +13,7 @@ import msgspec
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.choices import ask_choice, ask_yes_or_no
 from kubefolio.cli.terminal.output import Finding, count, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
@@ -137,32 +138,28 @@ def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str], *, sugges
     answer = "each"
     if len(leaks) > 1:
         default = "all" if suggests_all else "each"
-        answer = input(f"\n  Publish all, none, or choose each? [{default}]  ").strip().lower() or default
-    if answer in ("a", "all"):
+        click.echo(err=True)
+        answer = ask_choice("Publish all, none, or choose each?", ("all", "none", "each"), default)
+    if answer == "all":
         return list(leaks)
-    if answer in ("n", "none"):
+    if answer == "none":
         return []
     suggested = [leak.entry for leak in leaks] if suggests_all and len(leaks) == 1 else earlier
-    return [leak for leak in leaks if _confirm(f"Publish {_show_value(leak)}?", default=leak.entry in suggested)]
+    return [leak for leak in leaks if ask_yes_or_no(f"Publish {_show_value(leak)}?", default=leak.entry in suggested)]
 
 
 def _ask_about_credential(leak: Leak, earlier: Collection[str]) -> bool:
     click.echo("", err=True)
     click.echo(plain(f"  {leak.finding.place} has {leak.finding.what}: {_show_value(leak)}"), err=True)
-    return _confirm("Is it only an example, which opens nothing?", default=leak.entry in earlier)
+    return ask_yes_or_no("Is it only an example, which opens nothing?", default=leak.entry in earlier)
 
 
 def _ask_about_mention(mention: Mention, earlier: Collection[str]) -> bool:
     click.echo("", err=True)
     click.echo(plain(f"  {mention.place}: {textwrap.shorten(mention.text, _LINE_WIDTH, placeholder=' …')}"), err=True)
-    return _confirm(
+    return ask_yes_or_no(
         f'Is "{mention.name}" only a word here, and not the private name?', default=mention.entry in earlier
     )
-
-
-def _confirm(question: str, *, default: bool) -> bool:
-    answer = input(f"  {question} [{'yes' if default else 'no'}]  ").strip().lower()
-    return answer in ("y", "yes") if answer else default
 
 
 def _show_value(leak: Leak) -> str:
