@@ -206,7 +206,10 @@ def test_a_new_application_does_not_shed_the_outages_of_a_host_that_it_may_have_
 def test_no_heading_denies_a_short_outage_of_one_host_among_many():
     facts = observed((40 * DAY, 100, 1), (100, 99, 0.99), (99, 0, 1))
     days = list_days(facts, PROBES)
-    assert (judge(facts)[2], summarise_days(days)) == ("1 minute down, 43 allowed", "41 calendar days: 1 bad")
+    assert (judge(facts)[2], summarise_days(days)) == (
+        "1 minute down, 43 allowed",
+        "41 calendar days: 1 with an outage",
+    )
     assert describe_day(days[-1]).endswith("some down for 1\u00a0min")
 
 

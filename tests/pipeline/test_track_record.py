@@ -150,7 +150,7 @@ def test_a_bar_begins_and_ends_at_samples_that_have_the_component():
         "": "Seven months in Git",
         "Argo CD": "Since Jan 2026",
         "MetalLB": "Jan 2026 to Apr 2026",
-        "Cilium": "Since Mar 2026, chart 1.14 to 1.20",
+        "Cilium": "Since Mar 2026, Helm chart 1.14 to 1.20",
     }
     record = find_track_record(read()[0])
     assert next(bar.upgrades for bar in list_bars(record) if bar.software == "cilium") == (date(2026, 8, 1),)
@@ -173,9 +173,9 @@ def test_an_older_repository_has_fewer_samples_in_a_year(first, step):
 @pytest.mark.parametrize(
     ("removed", "back", "expected"),
     [
-        (None, "2026-04-15", "Since Apr 2026 (first in Jan 2026)"),
-        ("{broken", "2026-04-15", "Since Jan 2026, with gaps"),
-        ("{broken", "2026-06-15", "Since Jun 2026 (first in Jan 2026)"),
+        (None, "2026-04-15", "Since Apr 2026 (first seen in Jan 2026)"),
+        ("{broken", "2026-04-15", "Since Jan 2026, with gaps in the data"),
+        ("{broken", "2026-06-15", "Since Jun 2026 (first seen in Jan 2026)"),
     ],
 )
 def test_a_break_is_never_counted(removed, back, expected):
@@ -202,12 +202,12 @@ def test_tools_of_one_sample_share_a_line_unless_they_are_current():
     assert words() == {
         "": "Three months in Git",
         "Argo CD": "Since Jan 2026",
-        "Cilium": "Since Apr 2026, chart 1.14",
-        "Velero": "Seen in Apr 2026 (first in Jan 2026)",
+        "Cilium": "Since Apr 2026, Helm chart 1.14",
+        "Velero": "Seen in Apr 2026 (first seen in Jan 2026)",
     }
     text = build_text()
-    assert "Seen in one sample: MetalLB (Feb 2026), Longhorn (Mar 2026)." in text
-    assert "May 2026. Grey tools weren't found in the last sample. A dot is a single sample." in text
+    assert "Seen in only one sampled commit: MetalLB (Feb 2026), Longhorn (Mar 2026)." in text
+    assert "May 2026. Grey tools are no longer found in Git. A dot is a single sampled commit." in text
     assert "Dashes" not in text
 
 
@@ -217,7 +217,7 @@ def test_the_caption_explains_only_what_is_drawn():
     commit("2026-04-15", cilium="{broken")
     commit("2026-05-15", cilium="1.14.0", longhorn="1.7.0")
     commit("2026-09-20")
-    assert "Sep 2026. A notch is a newer version. Dashes cross samples that couldn't be read fully." in build_text()
+    assert "A notch is a newer version. Dashes mark where the repository couldn't be read fully." in build_text()
 
 
 def test_a_hidden_tool_of_one_sample_changes_no_byte_of_the_chart():
@@ -229,7 +229,7 @@ def test_a_hidden_tool_of_one_sample_changes_no_byte_of_the_chart():
         commit("2025-12-10", cilium="1.14.0", velero="8.0.0", **hidden)
         commit("2026-01-05", velero=None, **dict.fromkeys(hidden))
         commit("2026-09-20")
-        assert "Seen in one sample: Velero (Jan 2026)." in build_text()
+        assert "Seen in only one sampled commit: Velero (Jan 2026)." in build_text()
         charts.append(re.search(r"<figure.*</figure>", Path("site/index.html").read_text(), re.DOTALL)[0])
     assert charts[0] == charts[1]
 
@@ -251,7 +251,7 @@ def test_the_heading_counts_every_month(first, length):
 
 @pytest.mark.parametrize(
     ("first", "last", "expected"),
-    [("0.0.3", "0.0.31", ""), ("0.0.0", "1.5.0", ", now chart 1.5"), ("10.0.0", "10.0.1", ", chart 10.0")],
+    [("0.0.3", "0.0.31", ""), ("0.0.0", "1.5.0", ", now Helm chart 1.5"), ("10.0.0", "10.0.1", ", Helm chart 10.0")],
 )
 def test_two_zeros_are_no_version(first, last, expected):
     commit("2026-01-10", traefik=first)
@@ -280,19 +280,19 @@ def test_an_empty_block_says_why():
 def test_a_commit_that_wasnt_read_fully_proves_no_removal():
     commit("2026-01-10", cilium="1.14.0", longhorn="1.6.0")
     commit("2026-05-15", cilium="{broken")
-    assert words()["Cilium"] == "Seen Jan 2026 to May 2026"
+    assert words()["Cilium"] == "At least Jan 2026 to May 2026"
     assert "until at least May" in describe_dates(World(read()[0], Site()))["cilium"]
 
 
 @pytest.mark.parametrize(
     ("later", "expected", "upgrades"),
     [
-        (chart("traefik", "21.0.0"), "chart 20.8 to 21.0", 1),
-        (chart("traefik", "20.10.0"), "chart 20.8 to 20.10", 1),
-        (chart("traefik", "19.0.0"), "chart 20.8 to 19.0", 0),
-        (chart("traefik", "20.9.0", "mirror"), "chart 20.8 to 20.9", 1),
-        (chart("traefik", "31.0.0", "other"), "now chart 31.0", 0),
-        (folder("traefik"), "now 30.1", 0),
+        (chart("traefik", "21.0.0"), "Helm chart 20.8 to 21.0", 1),
+        (chart("traefik", "20.10.0"), "Helm chart 20.8 to 20.10", 1),
+        (chart("traefik", "19.0.0"), "Helm chart 20.8 to 19.0", 0),
+        (chart("traefik", "20.9.0", "mirror"), "Helm chart 20.8 to 20.9", 1),
+        (chart("traefik", "31.0.0", "other"), "now Helm chart 31.0", 0),
+        (folder("traefik"), "now version 30.1", 0),
         (chart("traefik", "21.x"), "", 0),
     ],
 )
@@ -320,7 +320,7 @@ def test_a_pinned_branch_doesnt_date_its_later_commits_back():
     git("switch", "--quiet", "main")
     commit("2026-08-20")
     commit("2026-09-20")
-    assert words()["Traefik"] == "Since Aug 2026, chart 31.0"
+    assert words()["Traefik"] == "Since Aug 2026, Helm chart 31.0"
 
 
 @pytest.mark.parametrize("wrong", ["1971-01-01", "2019-01-01", "2040-01-01"])
@@ -375,7 +375,7 @@ def test_a_shallow_clone_says_at_least():
     assert words() == {
         "": "At least one month in Git",
         "Argo CD": "Since at least Jul 2026",
-        "Cilium": "Since at least Jul 2026, chart 1.20",
+        "Cilium": "Since at least Jul 2026, Helm chart 1.20",
     }
 
 
@@ -398,7 +398,7 @@ def test_a_shallow_clone_doesnt_bridge_the_months_that_its_history_lacks():
     commit("2026-11-20", cilium="1.21.0")
     clone_last_commit()
     configure("../shallow")
-    assert words()["Cilium"] == "Since Nov 2026 (first in Mar 2026)"
+    assert words()["Cilium"] == "Since Nov 2026 (first seen in Mar 2026)"
     assert "fetch-depth: 0" in read()[1][-1]
 
 
@@ -482,7 +482,7 @@ def test_what_public_yml_keeps_private_is_in_no_file_and_can_return(decisions, p
     empty_cache(monkeypatch, tmp_path)
     assert not read()[1]
     Path("public.yml").write_text("software: publish")
-    assert re.search(r"MetalLB.*Seen in one sample: HashiCorp Vault", build_text())
+    assert re.search(r"MetalLB.*Seen in only one sampled commit: HashiCorp Vault", build_text())
 
 
 def test_every_platform_component_is_public_by_default():
@@ -510,7 +510,8 @@ def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
     shutil.rmtree("../repo")
     run("build", "--from", "snapshot.json")
     text = read_text("site/index.html")
-    assert "Seven months in Git. What the cluster's repository declared, in samples from Feb 2026 to Sep 2026" in text
+    assert "Seven months in Git. The tools that the cluster's Git repository declared" in text
+    assert "in commits sampled from Jan 2026 to Sep 2026." in text
     assert re.search(r"Cilium \(eBPF\) In Git since Mar 2026 ?MetalLB In Git until Apr 2026 ?Python", text)
 
 
@@ -602,8 +603,8 @@ def flux(group, kind, name, **spec):
         ("oci://mirror.example.org/ghcr/fluxcd/flux-manifests", "Jan"),
         ("oci://ghcr.io/controlplaneio-fluxcd/flux-operator-manifests", "Jan"),
         ("https://github.com/fluxcd/flux2.git", "Jan"),
-        ("https://github.com/fluxcd/flux2-kustomize-helm-example", "Seen Jan"),
-        ("oci://ghcr.io/robin/flux-manifests", "Seen Jan"),
+        ("https://github.com/fluxcd/flux2-kustomize-helm-example", "At least Jan"),
+        ("oci://ghcr.io/robin/flux-manifests", "At least Jan"),
     ],
 )
 def test_only_fluxs_own_manifests_cant_have_taken_over_a_component(url, start):
@@ -616,7 +617,7 @@ def test_only_fluxs_own_manifests_cant_have_taken_over_a_component(url, start):
     assert list_unread(read()[0]), "the list of applications still lacks Flux"
 
 
-@pytest.mark.parametrize(("more", "start"), [([], "Jan"), (["github.com/robin/platform//all"], "Seen Jan")])
+@pytest.mark.parametrize(("more", "start"), [([], "Jan"), (["github.com/robin/platform//all"], "At least Jan")])
 def test_flux_as_a_remote_base_excuses_no_other_base(more, start):
     source = flux("source", "GitRepository", "lab", url="https://git.example.org/lab")
     unit = flux("kustomize", "Kustomization", "all", path="./apps", sourceRef={"kind": "GitRepository", "name": "lab"})

@@ -315,3 +315,9 @@ def test_a_reference_to_a_middleware_must_fit_safe_naming(is_safe, reference, zo
     assert shop(cluster(*running(naming), middleware, service, own)).zone == "network"
     at_entry_point = f"--entrypoints.websecure.http.middlewares={reference}@kubernetescrd"
     assert shop(cluster(*running(naming, at_entry_point), middleware, service, ingress_route(to="web"))).zone == zone
+
+
+def test_the_owner_learns_what_to_compare_if_traefik_ignores_a_route():
+    facts = cluster(*running("--providers.kubernetescrd.namespaces=blog"), ingress_route())
+    (finding,) = list_rejections(facts)
+    assert "Reason: no running Traefik picks up the route. Compare its class, namespace and labels" in finding.text

@@ -7,6 +7,7 @@ from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.model.verdict import Stated
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (
+    HOME,
     HOST,
     LAN_ONLY,
     OPEN,
@@ -206,3 +207,13 @@ def test_the_authorization_of_a_merged_policy_replaces_that_of_the_gateway(spec,
     shared["spec"]["targetRefs"] = [{"kind": "Gateway", "name": "main"}]
     assert shop(cluster(*objects, shared)).zone == "network"
     assert shop(cluster(*objects, shared, own)).zone == expected
+
+
+def test_an_unread_action_of_a_load_balancer_is_given_as_the_reason():
+    reason = shop(cluster(alb(to="weighted"))).exposure.reason
+    assert reason.missing == "it may be the target of a load balancer action, which kubefolio doesn't read"
+
+
+def test_a_way_in_that_the_owner_has_not_listed_is_given_as_the_reason():
+    facts = cluster(ingress(address=HOME), internet=["class/other"], others="unknown")
+    assert shop(facts).exposure.reason.missing == "the owner hasn't said yet whether the internet reaches it"

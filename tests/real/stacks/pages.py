@@ -21,7 +21,7 @@ _RANKING = "#applications table:first-of-type"
 _EXTRA_ROWS = {
     r"\d+ other applications?": OTHER_APPLICATIONS,
     r"Kubernetes. own pods": OWN_PODS,
-    r"Outside pods": OUTSIDE_PODS,
+    r"System \(outside pods\)": OUTSIDE_PODS,
     r"Cluster": CLUSTER_ROW,
 }
 _COLUMNS = {

@@ -248,7 +248,8 @@ def test_tls_is_not_seen_to_work_for_all_while_one_route_is_unknown() -> None:
     blog = (deployment("blog/blog"), service("blog/blog"), unknown)
     facts = reach.cluster(reach.gateway(), reach.route(), *blog)
     text = checks(Site(edition="private"), facts)
-    assert "Partly verified" in text
+    assert text.count("Partly verified") == 2  # in the row, and in the legend
+    assert "enough. “Partly verified” means that some of the evidence is missing or out of date. Checked" in text
     assert "works partly" not in text.lower()
     assert "1 of 2 exposed applications; TLS can't be seen for 1" in text
     assert "Use routes with TLS" not in text

@@ -382,3 +382,9 @@ def test_gateways_of_one_host_have_their_own_zones_if_those_differ(address, thro
     facts = reach.cluster(route, reach.gateway(name="external"), reach.gateway(address=address, name="internal"))
     (row,) = read_rows(facts, "hosts")
     assert "; ".join(through) in row
+
+
+def test_the_list_of_volumes_uses_the_terms_of_kubernetes():
+    listing = LISTINGS["volumes"]
+    assert listing.description.startswith("Each PersistentVolumeClaim, network share and host path")
+    assert "Storage class or location" in [column.title for column in listing.columns]

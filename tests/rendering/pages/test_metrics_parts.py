@@ -67,7 +67,7 @@ def test_usage_adds_up_with_the_pods_of_kubernetes_and_the_rest():
     assert read_rows(page, APPLICATIONS, *USED) == {"shop": ["0.5 CPU", "2 GiB"], "wiki": ["0.5 CPU", "1 GiB"]}
     assert read_rest(page) == {
         "Kubernetes' own pods": ["0.5 CPU", "1.5 GiB"],
-        "Outside pods": ["2.5 CPU", "3.5 GiB"],
+        "System (outside pods)": ["2.5 CPU", "3.5 GiB"],
         "Cluster": ["4 CPU", "8 GiB"],
     }
 
@@ -84,7 +84,7 @@ def test_requests_add_up_too_unless_that_would_tell_who_lacks_them():
 
 def test_pods_that_exceed_the_total_get_a_sentence_instead_of_a_rest():
     page = show(measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": 9}))
-    assert read_rest(page)["Outside pods"] == ["2.5 CPU", ""]
+    assert read_rest(page)["System (outside pods)"] == ["2.5 CPU", ""]
     assert "cached files" in page
 
 
@@ -93,14 +93,14 @@ def test_a_rest_with_unmeasured_pods_is_an_upper_bound():
     assert read_rest(page) == {
         "1 other application": ["not measured"] * 2,
         "Kubernetes' own pods": ["not measured"] * 2,
-        "Outside pods": ["≤ 3.5 CPU", "≤ 6 GiB"],
+        "System (outside pods)": ["≤ 3.5 CPU", "≤ 6 GiB"],
         "Cluster": ["4 CPU", "8 GiB"],
     }
 
 
 def test_pods_on_an_unmeasured_node_are_not_subtracted_from_the_others():
     page = show(measure(hosts=["ash"]))
-    assert read_rest(page)["Outside pods"] == ["not measured"] * 2
+    assert read_rest(page)["System (outside pods)"] == ["not measured"] * 2
     assert "on nodes that the totals leave out" in page
 
 
@@ -108,7 +108,7 @@ def test_the_usage_of_a_hidden_application_cannot_be_worked_out():
     editions = [measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": gibs}) for gibs in (1, 3)]
     first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
     assert first == second
-    assert read_rest(first)["Outside pods, and hidden applications"] == ["3 CPU", "5.5 GiB"]
+    assert read_rest(first)["System (outside pods) and hidden applications"] == ["3 CPU", "5.5 GiB"]
 
 
 def test_a_pod_of_no_application_in_a_hidden_namespace_gets_no_row():
@@ -160,7 +160,7 @@ def test_a_node_named_like_a_namespace_changes_no_public_number():
     facts = measure(objects, {"redis/redis-5d9c7b8f6-a": 2}, hosts=["redis"])
     page = show(public(facts), Site())
     assert list(read_rows(page, APPLICATIONS, *USED).values()) == [["0.5 CPU", "2 GiB"]]
-    assert read_rest(page) == {"Outside pods": ["1.5 CPU", "2 GiB"], "Cluster": ["2 CPU", "4 GiB"]}
+    assert read_rest(page) == {"System (outside pods)": ["1.5 CPU", "2 GiB"], "Cluster": ["2 CPU", "4 GiB"]}
 
 
 def test_a_pod_that_is_being_deleted_does_not_count():

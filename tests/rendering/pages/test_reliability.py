@@ -157,7 +157,11 @@ def test_an_outage_may_go_on_while_only_its_own_probe_is_silent(up_since, length
 
 
 @pytest.mark.parametrize(
-    ("hours", "length", "days"), [(4, "4\u00a0h", "3 possibly bad"), (30, "1\u00a0d 6\u00a0h", "1 bad, 2 possibly bad")]
+    ("hours", "length", "days"),
+    [
+        (4, "4\u00a0h", "3 with a possible outage"),
+        (30, "1\u00a0d 6\u00a0h", "1 with an outage, 2 with a possible outage"),
+    ],
 )
 def test_errors_that_were_counted_during_a_gap_do_not_last_as_long_as_the_gap(hours, length, days) -> None:
     def with_gap(down):
@@ -176,7 +180,7 @@ def test_errors_of_the_api_server_during_a_gap_do_not_last_as_long_as_the_gap() 
     shown = view(FactSet(queries=found(of_api, source="prometheus")))
     effect = "down for about 4\u00a0h, at an unknown time in this period"
     assert [incident.what for incident in shown.incidents] == [f"Kubernetes API: {effect}"]
-    assert shown.days_title.endswith("days: 3 possibly bad")
+    assert shown.days_title.endswith("days: 3 with a possible outage")
 
 
 def test_a_possibly_bad_day_is_neither_recorded_nor_judged_as_down() -> None:

@@ -18,7 +18,7 @@ OF_INGRESS = "@kubernetes"
 """Traefik adds this to a name without a provider in an Ingress, and that provider has no middlewares."""
 _IN_FILE = Missing("a middleware in front of it isn't a Kubernetes object, and can't be read", "undecidable")
 _PLUGIN = Missing("a plugin in front of it may turn requests away", "undecidable")
-_NOT_UNDERSTOOD = Missing("a part of its route that isn't read may turn requests away", "undecidable")
+_NOT_UNDERSTOOD = Missing("its route has settings that kubefolio doesn't read, which may block requests", "undecidable")
 _OPEN_PLUGIN = re.compile(
     r"crowdsec|bouncer|fail2ban|geo|modsec|coraza|real-?ip|warp|sablier|rewrite|theme|oidc|openid|auth"
 )

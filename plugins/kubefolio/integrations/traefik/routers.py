@@ -29,7 +29,9 @@ from kubefolio.integrations.traefik.instances import (
 )
 from kubefolio.integrations.traefik.middlewares import Chain, asks_for_https, find_chain
 
-_NOT_TAKEN = Missing("no controller that runs takes the route's class, namespace and labels", "absent")
+_NOT_TAKEN = Missing(
+    "no running Traefik picks up the route. Compare its class, namespace and labels with Traefik's settings", "absent"
+)
 _NO_ENTRY_POINT = Missing("Traefik has no entry point for the route", "absent")
 _ONLY_REDIRECTS = Missing("the route only redirects to HTTPS", "absent")
 _WITHOUT_PORT = (_NO_ENTRY_POINT, NOT_EXPOSED)

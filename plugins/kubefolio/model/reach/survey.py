@@ -33,8 +33,8 @@ from kubefolio.model.reach.statements import Statements, list_names, name_entry
 from kubefolio.model.reach.tunnels import Tunnel, find_port
 from kubefolio.model.reach.wiring import Wiring, place_of
 
-UNREAD_ACTION = Missing("a load balancer's action, which isn't read, may lead to it", "undecidable")
-_UNFOLLOWED_KIND = Missing("only the hosts of this kind of route are read", "undecidable")
+UNREAD_ACTION = Missing("it may be the target of a load balancer action, which kubefolio doesn't read", "undecidable")
+_UNFOLLOWED_KIND = Missing("kubefolio can't trace this kind of route, and only reads its hosts", "undecidable")
 _FOLLOWED_KINDS = frozenset(kind.name for kind in KINDS if kind.fact is Route)
 
 

@@ -1,17 +1,17 @@
 """The `track_record` block: a bar for each platform component, and the words for its dates and versions.
 
-What a bar's label means:
+When a bar gets each label:
 
 - "Since Jan 2024": the component was added in that month, and every later sample has it.
 - "Apr 2023 to Jul 2025": it last appears in July 2025, and a later, complete sample shows that it was removed.
-- "Seen Apr 2023 to Jul 2025": it may have been there for longer.
+- "At least Apr 2023 to Jul 2025": it may have been there for longer.
 - "Since at least Jan 2024": the months before weren't read.
-- "with gaps": an incomplete sample lacks it, and the samples on both sides have it.
-- "(first in Oct 2021)": it came back after a complete sample, or several incomplete ones in a row, lacked it. The other
-  dates are those of its latest period.
+- "with gaps in the data": an incomplete sample lacks it, and the samples on both sides have it.
+- "(first seen in Oct 2021)": it came back after a complete sample, or several incomplete ones in a row, lacked it. The
+  other dates are those of its latest period.
 - "Seen in Apr 2024": its latest period is over, and has only one sample.
-- "1.14 to 1.20": these are the software's first and last versions. After "chart", they're the chart's.
-- "now 1.20": the first version isn't known, or can't be compared.
+- "version 1.14 to 1.20": these are the software's first and last versions. After "Helm chart", they're the chart's.
+- "now version 1.20": the first version isn't known, or can't be compared.
 """
 
 from __future__ import annotations
@@ -75,9 +75,9 @@ class _Chart:
         rows = [row for of_layer in self.layers.values() for row in of_layer]
         is_drawn = {
             tr("A notch is a newer version."): any(row.notches for row in rows),
-            tr("Grey tools weren't found in the last sample."): any(row.is_past for row in rows),
-            tr("A dot is a single sample."): any(not run.width for row in rows for run in row.runs),
-            tr("Dashes cross samples that couldn't be read fully."): any(row.gaps for row in rows),
+            tr("Grey tools are no longer found in Git."): any(row.is_past for row in rows),
+            tr("A dot is a single sampled commit."): any(not run.width for row in rows for run in row.runs),
+            tr("Dashes mark where the repository couldn't be read fully."): any(row.gaps for row in rows),
         }
         return [sentence for sentence, applies in is_drawn.items() if applies]
 
@@ -118,7 +118,7 @@ def build_chart(world: World) -> _Chart | None:
         layers[LAYER_OF[bar.software]].append(row)
     return _Chart(
         heading=_describe_length(first, last, is_lower_bound=_may_be_older(first, record)),
-        first=_say_month(first),
+        first=_say_month(_find_last_day(first, record)),  # the month of its commit, as the bars give it
         last=_say_month(last),
         labels={text: place(day) for day, text in _label_axis(first, last) if place(day) <= _LAST_LABEL_PERCENT},
         layers={tr_known(layer): rows for layer, rows in layers.items() if rows},
@@ -159,12 +159,12 @@ def _describe_bar(bar: Bar, record: TrackRecord) -> str:
     if bar.since < bar.runs[-1][0]:
         return _mention_gaps(period, bar)
     if earliest < bar.since:
-        return tr("{dates} (first in {month})", dates=period, month=_say_month(_find_last_day(earliest, record)))
+        return tr("{dates} (first seen in {month})", dates=period, month=_say_month(_find_last_day(earliest, record)))
     return f"{period}, {_describe_versions(bar.versions)}" if bar.is_current and bar.versions else period
 
 
 def _describe_period(bar: Bar, record: TrackRecord) -> str:
-    """Return the dates of a bar's last part. "Seen" claims neither a start nor an end."""
+    """Return the dates of a bar's last part. "Seen" and "At least" claim neither a start nor an end."""
     if bar.is_current:
         return tr("Since {month}", month=_say_start(bar, record))
     if bar.since == bar.until:
@@ -172,11 +172,13 @@ def _describe_period(bar: Bar, record: TrackRecord) -> str:
     start = _say_month(_find_last_day(bar.since, record))
     if bar.is_removed and not _may_be_older(bar.since, record):
         return capitalise(tr("{start} to {end}", start=start, end=_say_month(bar.until)))
-    return tr("Seen {start} to {end}", start=start, end=_say_month(bar.until))
+    return tr("At least {start} to {end}", start=start, end=_say_month(bar.until))
 
 
 def _mention_gaps(dates: str, bar: Bar) -> str:
-    return tr("{dates}, with gaps", dates=dates) if any(bar.since <= start for start, _ in bar.gaps) else dates
+    return (
+        tr("{dates}, with gaps in the data", dates=dates) if any(bar.since <= start for start, _ in bar.gaps) else dates
+    )
 
 
 def _say_start(bar: Bar, record: TrackRecord) -> str:
@@ -205,10 +207,8 @@ def _say_month(day: date, *, is_bound: bool = False) -> str:
 
 def _describe_versions(versions: Versions) -> str:
     first, last, is_of_chart = versions
-    text = tr("{start} to {end}", start=first, end=last) if first not in ("", last) else last
-    text = tr("chart {version}", version=text) if is_of_chart else text
-    if first == last and not is_of_chart:
-        return tr("version {version}", version=last)
+    numbers = tr("{start} to {end}", start=first, end=last) if first not in ("", last) else last
+    text = tr("Helm chart {version}", version=numbers) if is_of_chart else tr("version {version}", version=numbers)
     return text if first else tr("now {version}", version=text)
 
 

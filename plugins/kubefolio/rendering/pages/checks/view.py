@@ -101,6 +101,8 @@ class ChecksView:
     """How many rows have each state but "Verified". With the heading's number, they add up to all rows."""
     scope: str = ""
     """Why the checks have fewer applications than the other pages; empty if they have all."""
+    has_partly_verified: bool = False
+    """Whether a row says "Partly verified", which a visitor could take for "Works partly"."""
 
 
 def build_pages(world: World) -> tuple[Page, ...]:
@@ -162,6 +164,7 @@ def _build_view(world: World) -> ChecksView:
         is_demo=world.facts.example,
         others=_describe_unverified(world, shown.values()),
         scope=_describe_scope(world) if checks else "",
+        has_partly_verified=any(_classify(world, proof) == "partly-verified" for proof in shown.values()),
     )
 
 

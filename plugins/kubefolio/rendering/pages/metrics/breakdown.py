@@ -145,7 +145,9 @@ class Breakdown:
         if not self._has_all_pods:
             return Table(resources, rows, rest_rows, None)
         if self._is_usage:
-            title = tr("Outside pods, and hidden applications") if self._has_hidden else tr("Outside pods")
+            title = tr("System (outside pods)")
+            if self._has_hidden:
+                title = tr("System (outside pods) and hidden applications")
             requests = self._format_requests(self._hidden_pods, resources)
             rest_rows.append(Row(Link(title, ""), outside, requests if self._hidden_pods else [""] * len(requests)))
         return Table(resources, rows, rest_rows, self._describe_cluster(resources))

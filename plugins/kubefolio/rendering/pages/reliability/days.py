@@ -52,9 +52,9 @@ def summarise_days(days: Sequence[Day], watched: str = "") -> str:
     count = len({day.date for day in days if day.date >= first_measured})
     phrases = []
     if bad:
-        phrases.append(trn("{count} bad", "{count} bad", len(bad)))
+        phrases.append(tr("{count} with an outage", count=len(bad)))
     if doubtful:
-        phrases.append(trn("{count} possibly bad", "{count} possibly bad", len(doubtful)))
+        phrases.append(tr("{count} with a possible outage", count=len(doubtful)))
     if unknown:
         phrases.append(trn("{count} partly unknown", "{count} partly unknown", len(unknown)))
     if phrases:
