@@ -85,7 +85,7 @@ def list_rules() -> Iterator[str]:
         "[change them](../how-to/add-your-own-measures.md#change-the-checks). "
         "A check that doesn't apply to an application, or whose data couldn't be read, counts as neither passed nor "
         "failed. [Protections](backups.md#pods) covers special cases, such as pods that operators create, "
-        "Calico and Istio."
+        "Cilium and Istio."
     )
     yield from head("Checks", "What each check looks at, why it matters, and how to pass it.", text)
     for rule in RULES:
