@@ -24,7 +24,7 @@ from kubefolio.core.spelling import suggest
 def guide_command(page: str, port: int | None = None) -> None:
     """Read this release's guide in your browser. It needs no network.
 
-    PAGE is the end of a page's address, such as your-first-site.
+    PAGE is the last part of a page's address, such as your-first-site.
     """
     guide = find_asset("assets/guide", "guide")
     path = _find_page(page, guide / "docs")

@@ -253,7 +253,7 @@ INTEGRATION = Integration(
     name="Traefik",
     understood=(
         "Entry points, routes, sign-in and IP allow lists. kubefolio reads Traefik's arguments, but not its "
-        "configuration files. It only understands plugins for OIDC."
+        "configuration files. The only plugins that it understands are those for OIDC."
     ),
     kinds=(
         Kind("ingress_routes", f"{TRAEFIK} IngressRoute", **TRAEFIK_ROUTE),
