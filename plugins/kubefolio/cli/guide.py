@@ -44,7 +44,7 @@ def guide_command(page: str, port: int | None = None) -> None:
 
 def _find_page(name: str, docs: Path) -> str:
     """Return the path of a page's URL; empty for the first page."""
-    paths = {}
+    paths: dict[str, str] = {}
     # A page for users wins over a contributors' page of the same name, which is deeper.
     for file in sorted(docs.rglob("*.md"), key=lambda file: len(file.parts)):
         path = file.relative_to(docs).as_posix().removesuffix(".md").removesuffix("index").rstrip("/")
