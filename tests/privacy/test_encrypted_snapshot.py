@@ -226,7 +226,7 @@ def test_review_offers_a_gateways_entry_without_making_a_public_host_private(sit
     assert "remove the name there" not in said
     assert "or else that it's not known" in said
     assert "list class/nginx under network" in said
-    assert ("publish the hosts under internet" in said) == has_condition
+    assert ("so publish them first" in said) == has_condition
 
 
 def test_the_hook_stops_a_private_host_even_if_only_the_staged_page_has_it(saved):

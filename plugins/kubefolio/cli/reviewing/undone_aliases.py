@@ -97,11 +97,10 @@ def _offer_gateways(stated: StatedExposure, private: Collection[str], redactor: 
         if gateway in internet or _has_private_part(gateway, redactor):
             continue
         may_be_behind = (entry for entry in internet if entry.endswith(f"@{gateway}") or "/" not in entry)
-        offer = f"list {gateway} under network. It covers its hosts without an entry, also later ones."
+        yield f"To keep the map as it is, list {gateway} under network, in place of its hosts there."
+        yield "Each of its hosts then counts as private, even a new one, unless you list it under internet."
         if any(entry in private for entry in may_be_behind):
-            yield f"To keep your answer, publish the hosts under internet and keep their entries. Then {offer}"
-        else:
-            yield f"To keep your answer, {offer}"
+            yield "The hosts under internet must stay listed, so publish them first: kubefolio review --all"
 
 
 def _without(entries: Collection[str], line: str) -> str:
