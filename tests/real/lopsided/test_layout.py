@@ -16,8 +16,8 @@ UNFOLD = """() => {
     return document.fonts.ready;
 }"""
 WIDTHS = (390, 1440)
-SEEDS = [pytest.param(seed, marks=() if seed in (0, 3) else pytest.mark.nightly) for seed in range(28)]
-"""The two for each change give a private site in Spanish, and a public one in English."""
+SEEDS = [pytest.param(seed, marks=() if seed in (0, 3, 4) else pytest.mark.nightly) for seed in range(28)]
+"""Those for each change give a private site in Spanish, a public one in English, and a name that's one long word."""
 MAX_APPLICATION_PAGES = 8
 REPOSITORIES = (
     *((1, 4), (4, 30), (8, 150)),
