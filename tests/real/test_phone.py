@@ -3,6 +3,7 @@
 import pytest
 
 from tests.engines.mkdocs.test_plugins import build_site, write_site
+from tests.real.lopsided.test_layout import FLAWS, OVERLAPS
 
 WIDTH = 390
 FIND_UNLABELLED = """() => {
@@ -101,6 +102,15 @@ def test_a_large_number_stays_on_one_line(visit, address):
     amounts = visit(address).locator(".kf-traffic .is-amount")
     assert len({amount.bounding_box()["height"] for amount in amounts.all()}) == 1
     assert all(amount.bounding_box()["x"] + amount.bounding_box()["width"] < WIDTH for amount in amounts.all())
+
+
+def test_a_long_amount_stays_in_its_column(visit):
+    page = visit("metrics/")
+    amounts = page.locator("#applications table.is-first").locator("td span, td.is-number")
+    for amount in amounts.all():
+        amount.evaluate("amount => amount.textContent = amount.textContent.replace(/[0-9.]+/, '1,114,318')")
+    assert "1,114,318" in amounts.first.inner_text()
+    assert page.evaluate(FLAWS) + page.evaluate(OVERLAPS) + page.evaluate(FIND_UNLABELLED) == []
 
 
 def test_each_volume_in_the_diagram_has_its_name(visit):

@@ -204,8 +204,8 @@ def test_an_older_snapshot_compares_volumes_with_their_claims():
     assert then["immich"] == now["immich"]
 
 
-def test_a_lower_bound_does_not_wrap():
-    assert "≥\xa01\xa0GiB" in show(with_shop(CLUSTER, 1))
+def test_a_lower_bound_keeps_its_sign_on_the_line_of_its_number():
+    assert "≥\xa01 GiB" in show(with_shop(CLUSTER, 1))
 
 
 def test_old_series_are_not_current_usage():
