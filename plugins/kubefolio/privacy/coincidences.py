@@ -6,6 +6,7 @@ A value in a site is a coincidence if our own text has it, and nothing from the 
 import re
 from collections.abc import Collection, Iterable, Iterator
 from functools import cache
+from itertools import chain
 
 from markdown.extensions.toc import slugify
 
@@ -22,7 +23,11 @@ _HEADING = re.compile(r"^#+ (.+)", re.MULTILINE)
 
 
 def list_coincidences(
-    found: Collection[KnownValue], names: Names, inputs: Iterable[bytes], pages: Iterable[str]
+    found: Collection[KnownValue],
+    names: Names,
+    inputs: Iterable[bytes],
+    pages: Iterable[str],
+    labels: Iterable[str] = (),
 ) -> set[str]:
     """Return the values from a scan that only our own text can have put there.
 
@@ -31,13 +36,14 @@ def list_coincidences(
         names: The names of its cluster.
         inputs: All that the site is made of: the owner's files, and the cluster's public data.
         pages: The pages that we generate from that data. They're only read if nothing else explains a node.
+        labels: What those pages call private things, such as "Worker 1", which reads like the name `worker-1`.
     """
     unexplained = set(found) - find_in_inputs(found, names, inputs)
     nodes = {known for known in unexplained if known.kind == "node"}
     ours = {node for node in nodes if _is_common_word(node.value, names)}
     hidden = {known for known in unexplained if known.kind == "name" and names.is_hidden(known.value)}
     # A word in the catalogue, a style sheet or an icon can't explain a hidden name on a page.
-    ours |= _find(hidden, names, map(str.encode, read_page_sources()))
+    ours |= _find(hidden, names, map(str.encode, chain(read_page_sources(), labels)))
     ours |= _find(unexplained - hidden - ours, names, _read_shipped())
     ours |= _find(nodes - ours, names, _add_anchors(pages))
     return {known.value for known in ours}
