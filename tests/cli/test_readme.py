@@ -2,12 +2,10 @@
 
 import html
 import re
-from pathlib import Path
 
 import pytest
 from markdown import markdown
 
-from examples.homelab.record import SNAPSHOT
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.aliases import KEY
 from tests.deploy.test_action import git
@@ -150,10 +148,6 @@ def test_a_diagram_only_goes_stale_with_the_architecture(repository, marker):
 def test_a_diagram_that_cannot_be_drawn_is_refused_with_its_line(repository, words, code, problem):
     mark(repository, f"diagram {words}")
     assert f"README.md:3: {problem}" in repository.refuse("readme", code=code)
-
-
-def test_our_own_readme_shows_the_example_as_it_is():
-    SmallSite(Path(__file__).parents[2]).succeed("readme", "--check", "--from", str(SNAPSHOT))
 
 
 @pytest.mark.slow

@@ -15,7 +15,7 @@ from kubefolio.model.zones import survey_of
 
 _IF_UNTICKED = "The rest then counts as private."
 _FORWARDED = "If your router forwards a port, tick the gateway: whoever reaches that port can request all its hosts."
-_SAVED = "Your answer is saved in the site's configuration. It can have any name in this list, even a private one."
+_SAVED = "Your answer is saved in your configuration with real names. It may name unticked or hidden applications too."
 
 
 class _Checklist:
