@@ -21,8 +21,8 @@ READERS = {
     "pypdf": lambda pdf: "\n".join(page.extract_text() for page in pypdf.PdfReader(io.BytesIO(pdf)).pages),
     "pdfminer": lambda pdf: extract_text(io.BytesIO(pdf)),
 }
-GUIDE = (ROOT / "guide/docs/how-to/write-your-portfolio.md").read_text("utf-8")
-EXAMPLE = re.search(r"## CV\n.*?```markdown\n(.*?)```", GUIDE, re.DOTALL)[1]
+GUIDE = (ROOT / "guide/docs/tutorials/your-first-site.md").read_text("utf-8")
+EXAMPLE = re.search(r"## Write your CV\n.*?```markdown\n(.*?)```", GUIDE, re.DOTALL)[1]
 UNTIDY = """\
 Certified in offices: [3](measure:nodes.total) nodes, [40](claim:mine) services, and **2** teams.
 
@@ -93,8 +93,9 @@ def test_the_demo_reads_as_it_was_written(published_site, serve_site, browser):
         (
             EXAMPLE,
             (
-                "Work Platform engineer, Example Ltd · 2022 to now "
-                "Moved 60 services to Kubernetes. Runs 35 applications at home."
+                "Platform engineer with four years of Kubernetes in production. "
+                "Work Platform engineer, Example Ltd · 2022 to now Moved 60 services to Kubernetes. "
+                "Projects Homelab · 2024 to now Runs 35 applications on Kubernetes."
             ),
         ),
         (
