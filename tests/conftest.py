@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gc
 import os
+import secrets
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,7 +12,7 @@ import hypothesis
 import pytest
 from mkdocs.config.defaults import MkDocsConfig
 
-from kubefolio.core.files import cache_folder
+from kubefolio.core.files import cache_folder, data_folder
 from tests.comparisons import CASES
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.errors import ServerNotFound, are_servers_required
@@ -106,6 +107,11 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setenv("UV_CACHE_DIR", os.environ.get("UV_CACHE_DIR", str(CACHE.with_name("uv"))))
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("owner")))
+        # Otherwise, whichever test comes first on a worker would print that it has created the key.
+        key = data_folder() / "alias-key"
+        key.parent.mkdir(mode=0o700)
+        key.touch(mode=0o600)
+        key.write_text(f"{secrets.token_hex(32)}\n", "utf-8")
         patch.setenv("GOGC", "400")  # Prometheus, Helm and kubectl spend memory instead of collecting garbage
         yield
 

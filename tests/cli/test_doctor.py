@@ -117,7 +117,6 @@ def test_an_old_snapshot_is_a_warning(max_age: str, *, is_old: bool) -> None:
     at = f"{datetime.now(UTC) - timedelta(hours=3):%Y-%m-%dT%H:%M:%SZ}"
     Path("snapshot.json").write_text(re.sub(r'"observed_at":"[^"]*"', f'"observed_at":"{at}"', EXAMPLE))
     write_site(snapshot="snapshot.json", max_age=max_age)
-    # Only stdout: the first command of a worker also says on stderr that it created the alias key.
     told = json.loads(CliRunner().invoke(main, ["doctor", "-o", "json"]).stdout)["findings"]
     assert [one["next"] == "kubefolio snapshot" for one in told if one["area"] == "Facts"] == [True] * is_old
 
