@@ -12,7 +12,7 @@ import hypothesis
 import pytest
 from mkdocs.config.defaults import MkDocsConfig
 
-from kubefolio.core.files import cache_folder, data_folder
+from kubefolio.core.files import cache_folder
 from tests.comparisons import CASES
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.errors import ServerNotFound, are_servers_required
@@ -108,7 +108,7 @@ def _own_folders(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         patch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
         patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("owner")))
         # Otherwise, whichever test comes first on a worker would print that it has created the key.
-        key = data_folder() / "alias-key"
+        key = Path(os.environ["XDG_DATA_HOME"], "kubefolio/alias-key")
         key.parent.mkdir(mode=0o700)
         key.touch(mode=0o600)
         key.write_text(f"{secrets.token_hex(32)}\n", "utf-8")
