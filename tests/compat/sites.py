@@ -20,6 +20,7 @@ SNAPSHOTS = {
     "1.6.0": FOLDER / "1.6.0/source/snapshot.json",
     "1.7.0": FOLDER / "1.7.0/source/snapshot.json",
     "1.8.0": FOLDER / "1.8.0/snapshot.json",  # what its site has inside snapshot.age
+    "1.9.0": FOLDER / "1.9.0/snapshot.json",
 }
 _INTERFACES = [file for name in SNAPSHOTS if (file := FOLDER / name / "interface.yml").exists()]
 """A release that is being recorded has none yet."""

@@ -10,7 +10,7 @@ from tests.deploy.rendered import CHART, NAME, workloads_of
 from tests.real.servers import helm
 
 pytestmark = pytest.mark.xdist_group("promises")
-PRIVATE_FILES = {"1.6.0": 6, "1.7.0": 10, "1.8.0": 10}
+PRIVATE_FILES = {"1.6.0": 6, "1.7.0": 10, "1.8.0": 10, "1.9.0": 10}
 
 
 @pytest.fixture(scope="module", params=PRIVATE_FILES)
@@ -52,7 +52,7 @@ def test_links_lists_notes_and_the_introduction_are_shown(site):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("release", ["1.7.0", "1.8.0"], indirect=True)
+@pytest.mark.parametrize("release", ["1.7.0", "1.8.0", "1.9.0"], indirect=True)
 def test_real_names_lead_to_aliases_and_published_files_stay(site):
     page = (site / "names/index.html").read_text("utf-8")
     assert re.search(r'<a href="../applications/[^"]+">an aliased application</a>', page)

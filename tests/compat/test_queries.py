@@ -35,7 +35,7 @@ def test_every_stored_answer_still_counts(release):
     assert lost == {}, "add them to EARLIER_DIGESTS"
 
 
-@pytest.mark.parametrize("release", ["1.5.0", "1.6.0", "1.7.0", "1.8.0"])
+@pytest.mark.parametrize("release", ["1.5.0", "1.6.0", "1.7.0", "1.8.0", "1.9.0"])
 def test_the_charts_of_the_cluster_stay_in_cores_and_bytes(release):
     page = show(read_snapshot(SNAPSHOTS[release]))
     assert re.findall(r'data-unit="([^"]+)"', page)[:2] == ["CPU", "GiB"]
