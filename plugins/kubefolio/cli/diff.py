@@ -118,8 +118,7 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     differences = _compare(before, after, network_name)
     # The share of checks passed is part of the audit, and others can read a pull request's comment or CI's log.
     may_be_shared = ctx.meta.get("form") or os.environ.get("CI")
-    is_audit_public = "publish" in (settings.decisions.audit, settings.decisions.gaps)
-    if may_be_shared and not is_audit_public:
+    if may_be_shared and settings.decisions.hides_audit:
         differences = (row for row in differences if row.name != SHARES["scorecard.share"])
     rows = sorted(differences, key=lambda row: AREAS.index(row.area))
     notes = _describe_limits(before, after, rows)

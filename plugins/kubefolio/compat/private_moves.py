@@ -21,7 +21,7 @@ class MoveFinder:
         """Return the files that each pattern or folder has lost."""
         past = OncePrivate(*self._arguments, with_git=with_git)
         moved = defaultdict(list)
-        for path in sorted(past.certain & self._files.unmarked):
+        for path in sorted(past.exposed & self._files.unmarked):
             origin = PurePosixPath(past.origins[path])
             marked = (each for each in origin.parents if f"{each}/{self._files.meta_name}" in past.origins)
             patterns = (rule for rule in self._files.patterns.rules if match_patterns([rule], [str(origin)]))

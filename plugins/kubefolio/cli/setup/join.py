@@ -59,7 +59,7 @@ def join_site(
     files = list_config_files(folder)
     config = read_config_file(files[-1] if engine == "zensical" else files[0])
     prefix = choose_prefix(folder, config)
-    options: dict[str, Any] = {"look": False, "prefix": prefix, "default_target": False, **list_origins(folder, about)}
+    options: dict[str, Any] = {"look": False, "prefix": prefix, **list_origins(folder, about)}
     if engine != "mkdocs":
         options["engine"] = engine
     if tunnels:

@@ -16,7 +16,7 @@ from kubefolio.pipeline.own_pages.page_files import PAGE_OR_COPY, PAGE_SUFFIXES,
 from kubefolio.pipeline.own_pages.private import PrivateFiles, list_beside
 from kubefolio.pipeline.own_pages.private_mark import read_folder_mark, read_private_mark
 from kubefolio.pipeline.own_pages.private_patterns import OPTION, PrivatePatterns
-from kubefolio.pipeline.own_pages.private_trail import DocsState, Exposure, ReadBlob, Trail
+from kubefolio.pipeline.own_pages.private_trail import DocsState, ReadBlob, Trail
 from kubefolio.sources.gitops.files import git
 
 _LOG = ("log", "--reverse", "--topo-order", "--parents", "--format=%H %P", "--diff-merges=first-parent")
@@ -38,7 +38,6 @@ class _End(NamedTuple):
 
     tree: dict[str, str]
     state: DocsState
-    exposed: dict[str, Exposure]
 
 
 class CommitReader:
@@ -80,16 +79,15 @@ class CommitReader:
         last_children = {parent: commit for commit, parents in self._parents.items() for parent in parents}
         for commit, changes in self._changes.items():
             parents = [ends[parent] for parent in self._parents[commit] if parent in ends]
-            first = parents[0] if parents else _End({}, DocsState(), {})
+            first = parents[0] if parents else _End({}, DocsState())
             tree = {file: blob for file, blob in (first.tree | changes).items() if blob}
             trail.state = first.state
-            trail.exposed = {path: exposure for parent in parents for path, exposure in parent.exposed.items()}
-            trail.advance(self._describe(tree, commit), read)
+            trail.advance(self._describe(tree), read)
             ends = {parent: end for parent, end in ends.items() if last_children.get(parent) != commit}
-            ends[commit] = _End(tree, trail.state, trail.exposed)
+            ends[commit] = _End(tree, trail.state)
         return trail
 
-    def _describe(self, tree: dict[str, str], commit: str) -> DocsState:
+    def _describe(self, tree: dict[str, str]) -> DocsState:
         """Return which files in docs/ were private or published at a commit. `tree` has each path's blob ID."""
         blobs = {file.removeprefix(self._prefix): blob for file, blob in tree.items() if file not in self._configs}
         marks = self._resolve_marks(blobs, tree)
@@ -100,7 +98,7 @@ class CommitReader:
         # A page may use a file of its folder in a way that we can't parse.
         beside = list_beside(private_pages, blobs) - private
         published = {path for path in marks.keys() - private if path.endswith(PAGE_SUFFIXES)}
-        return DocsState(blobs, private | beside, beside, published, commit)
+        return DocsState(blobs, private | beside, beside, published)
 
     def _resolve_marks(self, blobs: dict[str, str], tree: dict[str, str]) -> dict[str, bool]:
         """Return whether each file is private, if anything says so or denies it.

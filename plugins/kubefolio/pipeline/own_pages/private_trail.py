@@ -4,7 +4,6 @@ It's the same file if it has the same path or content, or if Git finds that it w
 """
 
 import mimetypes
-import posixpath
 import re
 import subprocess
 from collections.abc import Callable, Collection
@@ -16,7 +15,7 @@ from tempfile import TemporaryDirectory
 import msgspec
 
 from kubefolio.core.errors import SourceError
-from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, is_hidden
+from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES
 from kubefolio.sources.gitops.files import git
 
 _EMPTY = ("e69de29bb2d1", "473a0f4c3be8")
@@ -37,16 +36,6 @@ class DocsState(msgspec.Struct):
     """Those of the private files that only lie beside a private page."""
     published: set[str] = set()
     """The files that the owner has marked as public."""
-    commit: str = ""
-
-
-class Exposure(msgspec.Struct):
-    """How a file stopped being private."""
-
-    commit: str
-    """Empty if it isn't committed."""
-    was_moved: bool
-    """Whether it left its place, or its folder lost its `.meta.yml`."""
 
 
 class Trail(msgspec.Struct):
@@ -58,12 +47,16 @@ class Trail(msgspec.Struct):
     by_blob: dict[str, str] = {}
     used: set[str] = set()
     """The paths that were private for a better reason than lying beside a page."""
-    exposed: dict[str, Exposure] = {}
-    """The files that are neither private any more, nor published by the owner."""
     deleted: set[str] = set()
     """The blobs of the private files that went last. `git commit -a` takes only that half of a move."""
     overwritten: dict[str, str] = {}
     """The blob that a public file had before it got private content. Going back to it undoes that."""
+
+    @property
+    def exposed(self) -> set[str]:
+        """Return the files that are neither private any more, nor published by the owner."""
+        once_private = self.by_path.keys() & self.state.blobs.keys()
+        return once_private - self.state.private - self.state.published
 
     def advance(self, now: DocsState, read: ReadBlob) -> None:
         """Go on to the next state."""
@@ -85,13 +78,6 @@ class Trail(msgspec.Struct):
             self._follow_content(before, gone, public, read)
         lost = {before.blobs[path] for path in gone & before.private if is_text(path)}.difference(now.blobs.values())
         self.deleted = lost or self.deleted
-
-        unmarked_folders = tuple(f"{posixpath.dirname(path)}/" for path in gone if is_hidden(path))
-        earlier = self.exposed
-        self.exposed = {}
-        for path in self.by_path.keys() & now.blobs.keys() - now.private - now.published:
-            was_moved = self.by_path[path] not in now.blobs or path.startswith(unmarked_folders)
-            self.exposed[path] = earlier.get(path) or Exposure(now.commit, was_moved)
 
     def _follow_content(self, before: DocsState, gone: set[str], public: set[str], read: ReadBlob) -> None:
         """Add the files that are a copy or a rename of a private one, with or without edits.
