@@ -12,7 +12,7 @@ import pytest
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.measures.expression import parse_expression
 from kubefolio.pipeline.read import read_example
-from tests.compat.sites import ALIAS_KEY, copy_site
+from tests.compat.sites import NEWEST, copy_site, find_key
 from tests.installing import ROOT, UV, run
 from tests.real.servers.programs import find_program
 
@@ -107,9 +107,13 @@ def install_on_other_python(wheel, environment):
 
 def build_site(python, folder):
     """Return the files of a site with aliases and notes, built with an empty cache."""
-    source = copy_site("1.6.0", folder)
+    source = copy_site(NEWEST, folder)
     (source / "docs/projects/notes.md").write_text(NOTES)
-    variables = {"KUBEFOLIO_ALIAS_KEY": ALIAS_KEY, "XDG_CACHE_HOME": str(folder), "SOURCE_DATE_EPOCH": "1795348800"}
+    variables = {
+        "KUBEFOLIO_ALIAS_KEY": find_key(NEWEST),
+        "XDG_CACHE_HOME": str(folder),
+        "SOURCE_DATE_EPOCH": "1795348800",
+    }
     run(python, "-m", "kubefolio", "build", "-C", source, **variables)
     site = source / "site"
     return {file.relative_to(site).as_posix(): file.read_bytes() for file in site.rglob("*") if file.is_file()}

@@ -1,4 +1,4 @@
-"""Small sites of each release, and the list of what that release offered."""
+"""What each release stored and measured, and a whole site of the newest one."""
 
 import shutil
 from pathlib import Path
@@ -25,11 +25,12 @@ SNAPSHOTS = {
 _INTERFACES = [file for name in SNAPSHOTS if (file := FOLDER / name / "interface.yml").exists()]
 """A release that is being recorded has none yet."""
 RELEASES = {file.parent.name: yaml.load(file.read_bytes(), yaml.CSafeLoader) for file in _INTERFACES}
+*_, NEWEST = SNAPSHOTS
 ALIAS_KEY = "fixture-key-not-a-secret-0123456789abcdef"
 
 
 def copy_site(release, folder):
-    """Copy a release's site into a folder."""
+    """Copy a release's site into a folder. Of all but the newest, that's only the stored data."""
     return shutil.copytree(FOLDER / release / "source", folder / release)
 
 

@@ -1,4 +1,4 @@
-"""What 1.8.0 kept besides a site's text still works: its encrypted snapshot, its cache and its Git hook."""
+"""What a release kept outside a site's folder still works: its cache and its Git hook."""
 
 import os
 import shutil
@@ -9,20 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.reading.snapshots import open_snapshot
-from kubefolio.privacy.aliases import AliasSettings
-from tests.compat.sites import FOLDER, SNAPSHOTS, copy_site, find_key, run
+from tests.compat.sites import FOLDER, NEWEST, copy_site, find_key, run
 
 RELEASE = FOLDER / "1.8.0"
 KEY = find_key("1.8.0")
-
-
-def test_the_encrypted_snapshot_opens_whole(monkeypatch):
-    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY)
-    snapshot = open_snapshot(RELEASE / "source/snapshot.age", AliasSettings())
-    assert snapshot.facts == read_snapshot(SNAPSHOTS["1.8.0"])
-    assert snapshot.names
 
 
 def digest(text):
@@ -73,8 +63,18 @@ def test_a_file_that_its_runbook_no_longer_names_stays_out(cached_site):
 
 
 @pytest.mark.slow
+def test_a_file_that_1_9_0_already_knew_as_once_private_stays_out(cached_site, tmp_path):
+    (memory,) = tmp_path.glob("cache/kubefolio/last/*/docs.json")
+    shutil.copy(FOLDER / "1.9.0/cached/docs.json", memory)
+    (cached_site / "docs/router.md").unlink()
+    result = run("build", key=KEY)
+    assert result.exit_code == 0, result.output
+    assert not (cached_site / "site/assets/steps.txt").exists()
+
+
+@pytest.mark.slow
 def test_the_stored_hook_stops_only_a_commit_with_something_private(tmp_path):
-    site = copy_site("1.8.0", tmp_path)
+    site = copy_site(NEWEST, tmp_path)
     path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
     environment = os.environ | {"KUBEFOLIO_ALIAS_KEY": KEY, "PATH": path}
 

@@ -4,6 +4,7 @@ import shutil
 import subprocess
 import sys
 import zipfile
+from importlib.metadata import version
 
 import pytest
 
@@ -116,11 +117,11 @@ def test_a_build_warns_of_a_builder_that_would_publish_private_pages(site):
     site.write("requirements.txt", "# kubefolio==1.3.0\nkubefolio[zensical]==1.4.0\n")
     site.write("deploy/values.yaml", "mode: live\nimage: {tag: 1.2.0-0a1b2c3d}\n")
     (site.folder / "vendor").mkdir()
-    for release in ("1.5.0", "1.6.0"):
+    for release in ("1.5.0", version("kubefolio")):
         zipfile.ZipFile(site.folder / f"vendor/kubefolio-{release}-py3-none-any.whl", "w").close()
     output = " ".join(site.succeed("build").split())
     for warning in ("vendor/ has kubefolio 1.5.0", "requirements.txt has kubefolio 1.4.0", "has kubefolio 1.2.0"):
-        assert f"{warning}, which publishes private pages" in output
+        assert f"{warning}, which is older than this one" in output
     assert output.count("has kubefolio") == 3
     shutil.rmtree(site.folder / "docs/runbooks")
     assert "has kubefolio" not in site.succeed("build")

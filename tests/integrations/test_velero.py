@@ -46,10 +46,14 @@ def test_a_namespace_that_is_left_out_has_no_backup(spec):
     assert verdicts(cluster(spec)) == {"shop": BACKED_UP, "media": NO_BACKUP}
 
 
+def list_failures(facts):
+    return {claim.namespace: Backups(facts).failure_of(claim) for claim in facts.volume_claims.known}
+
+
 def test_a_failure_does_not_concern_an_excluded_namespace():
-    backups = Backups(cluster({"excludedNamespaces": ["media"]}, "PartiallyFailed"))
-    assert backups.last_failure("shop").is_partial
-    assert backups.last_failure("media") is None
+    failures = list_failures(cluster({"excludedNamespaces": ["media"]}, "PartiallyFailed"))
+    assert failures["shop"].is_partial
+    assert failures["media"] is None
 
 
 def test_another_unread_tool_only_puts_the_negative_in_doubt():
@@ -68,11 +72,11 @@ def test_a_list_that_was_read_in_part_allows_no_negative():
 def test_a_backup_that_fails_validation_is_the_last_failure():
     status = {"phase": "FailedValidation"}
     invalid = thing("velero.io/v1", "Backup", "velero/next", status=status, creationTimestamp=LATER)
-    assert Backups(read_objects([*velero(), invalid])).last_failure().ended_at.day == 21
+    assert list_failures(read_objects([*velero(), *volume(), invalid]))["shop"].ended_at.day == 21
 
 
 def test_a_backup_that_is_being_deleted_is_no_failure():
-    assert Backups(cluster({}, "Deleting")).last_failure() is None
+    assert list_failures(cluster({}, "Deleting")) == {"shop": None, "media": None}
 
 
 def test_a_volume_that_was_not_moved_may_have_a_native_snapshot():

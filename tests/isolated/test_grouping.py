@@ -10,7 +10,8 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.applications import applications
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.sources import kubernetes
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import thing
 from tests.model.programs import program, route, summarise

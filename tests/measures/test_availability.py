@@ -11,14 +11,8 @@ from kubefolio.facts.base import Missing, Origin, Reading, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.measures import measure_all
-from kubefolio.measures.availability import (
-    OBJECTIVES,
-    Window,
-    describe_coverage,
-    list_days,
-    list_outages,
-    read_window,
-)
+from kubefolio.measures.availability import OBJECTIVES, Window, list_days, list_outages, read_window
+from kubefolio.measures.availability.wording import describe_coverage
 from kubefolio.measures.base import describe_minutes
 from tests.scenarios import scenario
 from tests.scenarios.moments import NOW

@@ -6,7 +6,8 @@ import yaml
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.data.declared_backups import list_declared_backups
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.programs import program, request, route, summarise
 from tests.scenarios.objects import found

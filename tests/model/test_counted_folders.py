@@ -9,7 +9,8 @@ from kubefolio.model.grouping.miscounts import list_rival_folders, list_undecide
 from kubefolio.model.software import our_software
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.miscounts import render_miscounts
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.programs import program, route
 from tests.model.running import argo_application

@@ -14,7 +14,8 @@ from kubefolio.model.software import our_software
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.delivery.differences import list_other_differences
 from kubefolio.rendering.pages.parts import describe_total_size
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.programs import program, request, route, summarise
 from tests.scenarios.objects import found

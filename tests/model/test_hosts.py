@@ -11,7 +11,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.integrations import KINDS
 from kubefolio.model.applications import applications, list_units
 from kubefolio.model.reach.suggestions import name_exactly
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.programs import program, route, summarise
 from tests.scenarios.objects import found

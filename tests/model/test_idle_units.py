@@ -16,7 +16,8 @@ from kubefolio.model.lookup import index_listed
 from kubefolio.pipeline.newcomers import list_named, list_recorded
 from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.engines.sites import SmallSite
 from tests.model.manifests import thing
 from tests.model.programs import program, route

@@ -9,7 +9,8 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.programs import program
 from tests.model.upstream import synced

@@ -5,7 +5,8 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.model.applications import applications
 from kubefolio.model.software import our_software
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import thing
 from tests.model.running import conditions
 from tests.scenarios.objects import found

@@ -6,7 +6,8 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.view import build_pages
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.manifests import deployment
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write

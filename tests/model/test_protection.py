@@ -15,7 +15,8 @@ from kubefolio.facts.network import NetworkPolicy
 from kubefolio.facts.security import CiliumPolicy, CiliumRule, PeerAuthentication, ServiceAccount
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.facts.workloads import DisruptionBudget, Workload
-from kubefolio.model.security.workload_security import UNDECIDED, Encryption, Isolation, Protection
+from kubefolio.model.security.policies import UNDECIDED
+from kubefolio.model.security.workload_security import Encryption, Isolation, Protection
 from tests.model.manifests import thing
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import U, found, owned_by, pod, workload

@@ -6,7 +6,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.track_record import take_sample
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, of_chart

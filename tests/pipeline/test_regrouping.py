@@ -22,7 +22,8 @@ from kubefolio.pipeline.stated.stated_applications import state_applications
 from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.base import World
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.compat.sites import run
 from tests.model.programs import program, summarise
 from tests.privacy import public, redactor

@@ -19,7 +19,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.core.files import cache_folder, find_asset
 from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.read import read_site
-from kubefolio.pipeline.reading.last_data import find_last_data, find_preview_data, list_last_data
+from kubefolio.pipeline.reading.last_data import find_last_data, find_sources_folder, list_last_data
 from kubefolio.pipeline.rules import fold_alike, judge_pages
 from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
@@ -405,7 +405,7 @@ def test_the_file_of_1_7_0_survives_a_rebuild(lab, tmp_path, has_new_address):
     preview()
     (file,) = list_last_data(FILE)
     data = file.read_bytes()
-    released = find_preview_data(FILE, load_settings(FILE).sources) / "cluster.json"
+    released = find_sources_folder(FILE, load_settings(FILE).sources) / "cluster.json"
     released.parent.mkdir()
     file.rename(released)
     index = find_last_data(FILE.resolve()) / "cluster.paths"

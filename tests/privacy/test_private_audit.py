@@ -12,7 +12,6 @@ import msgspec
 import pytest
 
 from benchmarks.facts import NOW, read_objects
-from kubefolio import pipeline
 from kubefolio.claims import parse_ledger
 from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import NotReadError
@@ -21,6 +20,7 @@ from kubefolio.facts.past.history import History
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.failure.losses import forecast_failures
+from kubefolio.pipeline.generate import render as render_clusters
 from kubefolio.pipeline.own_pages.stories import OwnPages
 from kubefolio.pipeline.read import read_example
 from kubefolio.pipeline.recording.states import take_state
@@ -49,7 +49,7 @@ def read_cluster(objects, name=""):
 
 
 def publish(clusters, site=SITE, ledger=None):
-    files = pipeline.render(tuple(clusters), site, *[ledger] if ledger else [])
+    files = render_clusters(tuple(clusters), site, *[ledger] if ledger else [])
     return {file.path: str(file.content) for file in files}
 
 

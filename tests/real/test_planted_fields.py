@@ -24,7 +24,7 @@ from kubefolio.integrations import KINDS
 from kubefolio.measures import CATALOGUE
 from kubefolio.pipeline.reading.live import GITOPS_FIELDS
 from kubefolio.sources.gitops import reader
-from kubefolio.sources.prometheus import parse_answer
+from kubefolio.sources.prometheus.wire import parse_answer
 from tests.comparisons import CASES, read_upstream_crds
 from tests.privacy import redactor
 from tests.rendering.single_cluster import render

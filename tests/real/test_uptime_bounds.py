@@ -9,7 +9,8 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.uptime import time_of
 from kubefolio.measures import measure_all
-from kubefolio.measures.availability import OBJECTIVES, WINDOWS
+from kubefolio.measures.availability import OBJECTIVES
+from kubefolio.measures.availability.objective import WINDOWS
 from kubefolio.pipeline.callbacks import ignore
 from kubefolio.pipeline.recording.history import write_history
 from kubefolio.pipeline.recording.recall import recall_uptime

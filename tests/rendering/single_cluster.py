@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from kubefolio import pipeline
 from kubefolio.claims import NO_CLAIMS, Ledger
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
+from kubefolio.pipeline import generate
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram.html import write_html
 from kubefolio.rendering.diagram.text import with_html_entities, write_mermaid
@@ -15,7 +15,7 @@ from kubefolio.rendering.pages.base import File, World
 
 def render(facts: FactSet, site: Site, ledger: Ledger = NO_CLAIMS) -> tuple[File, ...]:
     """Return every generated file about these facts."""
-    return pipeline.render((Cluster("", facts, site.max_age, past=site.past),), site, ledger)
+    return generate.render((Cluster("", facts, site.max_age, past=site.past),), site, ledger)
 
 
 def render_diagrams(facts: FactSet, site: Site) -> dict[str, str]:

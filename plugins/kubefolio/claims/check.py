@@ -33,8 +33,6 @@ from kubefolio.measures.coverage import COVERED, find_least
 from kubefolio.measures.part_and_total import name_failures, split_total
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
-OUTCOMES: tuple[Outcome, ...] = ("fails", "cannot-tell", "holds", "stated")
-"""In the order of the page."""
 
 
 @frozen
@@ -85,14 +83,14 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
     taken = find_measure(claim, measured) if claim.measure else None
     if taken is None:
         return claim
-    if claim.is_target:  # earlier releases built a site with any pair
+    if claim.is_target:  # a mistake in a target is shown beside it, and stops no build
         claim = replace(claim, remark=_explain_wrong_total(claim, taken, measured))
     if not is_all(claim.expect) or taken.measure.unit == "text":
         return settle_target(claim, taken.measure.unit) if claim.typed else claim
     _, total_name = split_total(claim.measure)
     if not total_name and taken.measure.unit == "ratio":  # a share has its total built in
         return replace(claim, expect=">= 100 %")
-    if not total_name and claim.is_target:  # earlier releases built such a site
+    if not total_name and claim.is_target:
         claim = replace(claim, remark=explain_no_total(taken.measure))
     return replace(claim, expects_all=True)
 

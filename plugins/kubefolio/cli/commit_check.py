@@ -183,7 +183,7 @@ class _ClusterReader:
 
 
 def _find_sources(own: Settings) -> SourcesSettings:
-    """Return a cluster's sources, even if `--from` names a snapshot, as the hook of 1.8.0 does."""
+    """Return a cluster's sources, even if `--from` names a snapshot, as an installed hook may."""
     if own.sources.is_live or own.cluster_names:
         return own.sources
     with override(sources=[]):

@@ -12,12 +12,11 @@ import yaml
 from kubefolio.core.conversion import convert
 from kubefolio.core.errors import SettingsError
 from kubefolio.core.frozen import frozen
-from kubefolio.core.spelling import UNITS, read_duration, suggest
+from kubefolio.core.spelling import read_duration, suggest
 from kubefolio.core.text import TextError, naming, read_text, shorten_path
 from kubefolio.core.yaml_nodes import child, construct, find_repeated, line_of, parse_yaml
 
 __all__ = [
-    "UNITS",
     "OwnerFile",
     "child",
     "compose",

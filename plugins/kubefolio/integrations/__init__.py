@@ -30,7 +30,7 @@ from itertools import chain
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import Kind
 
-__all__ = ["FORWARDERS", "INTEGRATIONS", "KINDS", "Integration", "Kind"]
+__all__ = ["FORWARDERS", "INTEGRATIONS", "KINDS", "Kind"]
 
 _MODULES = (
     "kubernetes",

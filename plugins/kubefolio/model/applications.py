@@ -37,7 +37,7 @@ from kubefolio.model.grouping.namesakes import find_qualifiers
 from kubefolio.model.grouping.short_names import add_short_names, find_stems
 from kubefolio.model.ownership import Key
 from kubefolio.model.reach.dead_ends import find_route_gap
-from kubefolio.model.recognition import SHARED_BY, recall_software, recognise_software
+from kubefolio.model.recognition import recall_software, recognise_software
 from kubefolio.model.software import find_reworded, plain, reword, software_catalogue
 from kubefolio.model.status.drift import Comparison, compare_with_git
 from kubefolio.model.status.health import NOTHING_RUNS, Health, add_dead_ends, deny_serving, judge_health, name_status
@@ -46,7 +46,6 @@ from kubefolio.model.status.plain_manifests import find_manifests
 from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.model.version import (
-    COMMIT,
     NO_VERSION,
     Version,
     find_commit_tag,
@@ -56,7 +55,7 @@ from kubefolio.model.version import (
 )
 from kubefolio.model.zones import locate
 
-__all__ = ["COMMIT", "SHARED_BY", "Application", "applications", "list_copies"]
+__all__ = ["Application", "applications", "list_copies"]
 
 
 _Place = tuple[str, str]

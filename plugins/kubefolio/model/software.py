@@ -21,7 +21,7 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
-from kubefolio.facts.software import TABLE, Software, list_publishers, plain, read_rows
+from kubefolio.facts.software import Software, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
 
 __all__ = [
@@ -29,7 +29,6 @@ __all__ = [
     "MIN_LETTERS",
     "MIRRORED",
     "PLAIN_ICON",
-    "TABLE",
     "RewordedSoftware",
     "SoftwareCatalogue",
     "describe",

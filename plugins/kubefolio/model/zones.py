@@ -10,22 +10,17 @@ from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.integrations.cloudflare_tunnel import TUNNEL
-from kubefolio.integrations.openshift import ROUTERS
-from kubefolio.integrations.shared.addresses import HOSTS, PRIVATE, PRIVATE_RANGES, zone_of
+from kubefolio.integrations.shared.addresses import PRIVATE
 from kubefolio.model.reach.declared import as_cluster, locate_applications
 from kubefolio.model.reach.survey import Survey
 
 __all__ = [
-    "HOSTS",
     "PRIVATE",
-    "PRIVATE_RANGES",
-    "ROUTERS",
     "TUNNEL",
     "has_only_git",
     "locate",
     "state_exposure",
     "survey_of",
-    "zone_of",
 ]
 
 

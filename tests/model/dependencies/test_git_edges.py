@@ -4,7 +4,8 @@ import pytest
 import yaml
 
 from kubefolio.model.applications import applications
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, route
 from tests.model.manifests import thing
 from tests.sources.gitops import test_storage

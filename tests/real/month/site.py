@@ -20,8 +20,8 @@ from kubefolio.config.load import load_settings
 from kubefolio.facts.promql_text import add_matcher
 from kubefolio.measures import Catalogue, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
-from kubefolio.pipeline import read_site
 from kubefolio.pipeline.own_pages.application_measures import record_mentioned
+from kubefolio.pipeline.read import read_site
 from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
 from tests.real.month.cluster import list_objects

@@ -8,7 +8,8 @@ import pytest
 from kubefolio.sources.gitops.files import globs
 from kubefolio.sources.gitops.files.budget import LimitError, limited_to
 from kubefolio.sources.gitops.files.patterns import MAX_MATCHING_S
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from kubefolio.sources.gitops.render.gotemplate import TemplateLimitError, render
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder

@@ -2,7 +2,8 @@
 
 import pytest
 
-from kubefolio.sources.gitops.reader import GitopsSettings, read
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.reader import read
 from tests.model.dependencies.worlds import application
 from tests.sources.gitops.conftest import write
 from tests.yaml_text import dump_documents

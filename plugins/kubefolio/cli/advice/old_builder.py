@@ -20,27 +20,19 @@ from kubefolio.scaffold.vendor import list_wheels
 
 _RELEASE = r"(\d+\.\d+\.\d+)"
 _PINNED = re.compile(rf"^[^#\n]*\bkubefolio(?:\[[\w,]*\])? *== *{_RELEASE}", re.MULTILINE)
-_WITH_PRIVATE_PAGES = (1, 6, 0)
-_WITH_ATTACHMENTS = (1, 7, 0)
 
 
 def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
-    """Yield a warning for each file that builds the site without us, or with a release from before a needed rule."""
+    """Yield a warning for each file that builds the site without us, or with an older release than this one."""
     if not any(path.endswith(PAGE_SUFFIXES) for path in left_out.private):
         return
     yield from _examine_other_configuration()
-    installed = metadata.version("kubefolio")
+    installed = parse_semver(metadata.version("kubefolio"))
     for place, release, step in _list_builders():
         version = parse_semver(release)
-        if version is None or release == installed:
-            continue
-        if version.numbers < _WITH_PRIVATE_PAGES:
-            risk = "publishes private pages, or refuses the site if it has 'private_docs'"
-        elif version.numbers < _WITH_ATTACHMENTS and left_out.unmentioned:
-            risk = "can publish the files beside private pages"
-        else:
-            continue
-        yield Finding("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
+        if version and installed and version.numbers < installed.numbers:
+            risk = "is older than this one, and may publish what this one keeps private"
+            yield Finding("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
 
 
 def _examine_other_configuration() -> Iterator[Finding]:

@@ -21,7 +21,6 @@ from kubefolio.config.mkdocs_yml import list_inherited
 from kubefolio.core.language import use_language
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.internals import run_first
-from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.empty_pages import prune_nav
@@ -39,8 +38,6 @@ _EXCLUDED = re.compile(r"<(\w+)[^<>]* data-search-exclude.*?</\1>|<table.*?</tab
 _TAG = re.compile(r"<[^>]*>")
 _ID = re.compile(r' id="([^"]+)"')
 _KEPT = "kubefolio-kept.html"
-
-log = open_log(__name__)
 
 
 class GeneratedPage(Page):

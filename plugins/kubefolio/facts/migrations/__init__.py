@@ -2,5 +2,5 @@
 
 A new kind, or a new field with a default, needs nothing here. A field that changes its name, type or meaning needs a
 step in `snapshots` or `histories`. Releases with different formats have different numbers: see `SCHEMA` in
-`facts.factset` and in `facts.past.history`.
+`facts.factset` and in `facts.past.history`. `caches` takes over the files in the cache.
 """

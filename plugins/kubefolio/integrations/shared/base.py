@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from kubefolio.facts.backups import DeclaredBackup, DeclaredSchedule, Store, Trait
+from kubefolio.facts.backups import DeclaredBackup, Store, Trait
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.values import Body
@@ -95,9 +95,6 @@ class Integration:
     schedule_fields: tuple[str, ...] = ()
     """Fields of FactSet that `list_schedules` reads."""
     list_schedules: Callable[[FactSet], Iterable[Schedule]] = _no_evidence
-    unread_schedules: str = ""
-    declare_schedules: Callable[[Sequence[Manifest]], Iterable[DeclaredSchedule]] = _no_evidence
-    """Unused, like `unread_schedules`: every schedule is one of `kinds`."""
 
     safeguard_fields: Mapping[SafeguardKind, str] = field(default_factory=dict)
     """What `list_safeguards` yields, with the field of FactSet that it reads."""

@@ -207,4 +207,3 @@ def _share(findings: Iterable[Finding]) -> Value:
 
 SCORER = Scorer(Standard())
 """With the default settings."""
-MEASURES = SCORER.measures

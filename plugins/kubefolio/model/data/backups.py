@@ -46,8 +46,6 @@ __all__ = [
     "BackupCopy",
     "BackupRun",
     "Backups",
-    "LastStart",
-    "Restores",
     "Store",
     "find_backups",
     "list_unarchived_databases",
@@ -308,13 +306,6 @@ class Backups:
     def has_saved_anything(self, tool: str) -> bool:
         """Return whether a backup run of a tool has completed, at least in part."""
         return any(run.tool == tool and (run.is_complete or run.is_partial) for run in self._runs)
-
-    def last_failure(self, namespace: str | None = None) -> BackupRun | None:
-        """Return the last backup run that covers a namespace (any namespace for None), if that run failed."""
-        for run in self._runs:
-            if namespace is None or run.covers(namespace):
-                return None if run.is_complete else run
-        return None
 
 
 @once

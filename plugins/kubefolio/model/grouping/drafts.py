@@ -19,13 +19,8 @@ from kubefolio.model.zones import has_only_git
 _OBJECTS = ("workloads", "pods", "services", "routes", "claims", "ways", "scheduled_jobs", "pod_owners", "loose_pods")
 
 
-def list_drafts(facts: FactSet) -> list[Draft]:
-    """Return every application with its objects, and the units that run nothing."""
-    return [draft for draft in list_drafts_with_steps(facts) if draft.has_page]
-
-
 def list_drafts_with_steps(facts: FactSet) -> list[Draft]:
-    """Return what `list_drafts` does, and the Flux Kustomizations that run nothing."""
+    """Return every application with its objects, and the units and Flux Kustomizations that run nothing."""
     if has_only_git(facts):
         gathered = gather_declared(facts, with_steps=True)
     else:

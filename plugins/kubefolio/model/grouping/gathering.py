@@ -35,11 +35,11 @@ from kubefolio.model.grouping.units import Units
 from kubefolio.model.images import list_running_images
 from kubefolio.model.makers import find_operator
 from kubefolio.model.ownership import Key, Register, key_of, resolve
-from kubefolio.model.selection import index_pods, index_selected, index_selected_owners, selects
+from kubefolio.model.selection import index_pods, index_selected, index_selected_owners
 from kubefolio.model.status.health import is_missing_workload
-from kubefolio.model.system_namespaces import PLATFORM, is_of_platform
+from kubefolio.model.system_namespaces import is_of_platform
 
-__all__ = ["ADDONS", "PLATFORM", "VERSION", "Outline", "find_drafts", "gather", "index_pods", "outline", "selects"]
+__all__ = ["ADDONS", "VERSION", "Outline", "find_drafts", "gather", "outline"]
 
 ADDONS = frozenset({"aws-vpc-cni"})
 """Add-ons with the labels of a Helm release that doesn't exist."""

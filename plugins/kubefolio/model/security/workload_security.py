@@ -21,7 +21,6 @@ from kubefolio.model.evictions import index_budgets
 from kubefolio.model.security.mesh import Encryption, Meshes
 from kubefolio.model.security.pod_groups import list_running_pods
 from kubefolio.model.security.policies import (
-    UNDECIDED,
     Isolation,
     Policy,
     index_policies,
@@ -32,7 +31,7 @@ from kubefolio.model.security.policies import (
 from kubefolio.model.selection import index_template_selectors
 from kubefolio.model.system_namespaces import name_of_default_namespace
 
-__all__ = ["NO_OPERATOR", "UNDECIDED", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
+__all__ = ["NO_OPERATOR", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
 
 NO_OPERATOR = Missing("without the Prometheus operator, scrape targets aren't visible", "undecidable")
 

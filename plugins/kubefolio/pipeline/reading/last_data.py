@@ -26,12 +26,13 @@ from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.core.errors import SnapshotError
-from kubefolio.core.files import cache_folder, read_if_there, write_whole
+from kubefolio.core.files import cache_folder, write_whole
 from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.core.terminal import is_owners_computer
 from kubefolio.facts.base import NOT_RECORDED, PENDING, Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.merge import seen
+from kubefolio.facts.migrations.caches import list_unnamed_files, move_last_data
 from kubefolio.facts.snapshot import Outline, decode_snapshot, read_snapshot, write_snapshot
 from kubefolio.model.track_record import find_track_record
 from kubefolio.pipeline.callbacks import Warn, ignore
@@ -69,11 +70,10 @@ def _find_site_folder(config_file: Path) -> Path:
     return find_last_data(config_file.resolve().with_name("mkdocs.yml"))
 
 
-def find_preview_data(config_file: Path, sources: SourcesSettings) -> Path:
-    """Return the folder in which 1.7.0 saved a site's last data from these sources.
+def find_sources_folder(config_file: Path, sources: SourcesSettings) -> Path:
+    """Return a path in the cache whose name is the sources key: a hash of the site, the cluster and the repository.
 
-    Its name is a hash of the site's folder, the cluster and the repository. Today's file names have that hash, so
-    that data from another context or branch never stands in for these sources.
+    So data from another context or branch never stands in for these sources. 1.7.0 saved the last data at that path.
     """
     cluster = None
     if sources.kubernetes:
@@ -128,20 +128,20 @@ class LastData:
     """
 
     def __init__(self, settings: Settings, config_file: Path, policy: Policy = DEFAULT) -> None:
-        """Choose the folder and file names for the cluster in `settings`, and move earlier releases' files there."""
+        """Choose the folder and file names for the cluster in `settings`, and move files with an older name there."""
         self._settings = settings
         self._config_file = config_file
         self._policy = policy
         self._cluster_name = next(iter(settings.cluster_names), "cluster")  # a site's only cluster has no name
         # A server's clone moves with each commit, so its policy names a folder that stays the same.
         self._folder = policy.last_data or _find_site_folder(config_file)
-        folder_of_1_7 = policy.last_data or find_preview_data(config_file, settings.sources)
-        self._sources_key = folder_of_1_7.name
+        sources_folder = policy.last_data or find_sources_folder(config_file, settings.sources)
+        self._sources_key = sources_folder.name
         self._is_site_on_owners_computer = is_owners_computer() and locate_config(config_file).is_file()
         # Other builds only save what they show: `try` has no site, and CI may upload its cache.
         self.is_kept = self._is_site_on_owners_computer or policy.shows_last_data
         with suppress(OSError):  # the next build tries again
-            self._migrate_files(folder_of_1_7 / f"{self._cluster_name}.json")
+            self._migrate_files(sources_folder)
 
     def locate(self, cluster_id: str, sources: str = "") -> Path:
         """Return the path for the last data of the cluster with this ID, which is empty if it couldn't be read.
@@ -285,50 +285,33 @@ class LastData:
                 return f"the last data is from another cluster. {confirm}. {step}"
         return ""
 
-    def _migrate_files(self, file_of_1_7: Path) -> None:
-        """Move the last data that 1.6.0 and 1.7.0 saved into this site's folder, under today's file names.
+    def _migrate_files(self, sources_folder: Path) -> None:
+        """Move last data that the cache has under an older name into this site's folder."""
+        unnamed_files = []
+        if self._policy.shows_last_data:  # no other build had any
+            has_from_option = "sources" in read_overrides()
+            output_folder = self._find_output_folder(has_from_option=has_from_option)
+            unnamed_files = list_unnamed_files(
+                self._cluster_name, sources_folder, output_folder, has_from_option=has_from_option
+            )
+        index_folder = find_last_data(locate_config(self._config_file).resolve())
+        move_last_data(self._cluster_name, sources_folder, index_folder, unnamed_files, self._prepare_place)
 
-        1.7.0 had a folder for each set of sources, named by their hash. `file_of_1_7` is its file for the configured
-        sources, and an index listed the paths of the others.
-        """
-        index = find_last_data(locate_config(self._config_file).resolve()) / f"{self._cluster_name}.paths"
-        sources_keys = {file_of_1_7: file_of_1_7.parent.name}
-        for line in (read_if_there(index) or b"").splitlines():
-            indexed_file = Path(os.fsdecode(line))
-            sources_keys[indexed_file] = indexed_file.parent.name
-        # The files of 1.6.0 don't say which sources they're from. Only builds that show last data had any.
-        if self._policy.shows_last_data:
-            for file_of_1_6 in _list_files_of_1_6(file_of_1_7, self._config_file, self._policy):
-                sources_keys[file_of_1_6] = self._sources_key
+    def _find_output_folder(self, *, has_from_option: bool) -> Path | None:
+        """Return the cache's folder for the site's output folder; None for a server, or for a preview with --from."""
+        policy = self._policy
+        if policy.last_data or (has_from_option and not policy.stays_online):
+            return None
+        site_dir = policy.site_dir or str(read_config(self._config_file).get("site_dir") or "site")
+        return find_last_data(self._config_file.parent / site_dir)
 
-        for old_file, sources_key in sources_keys.items():
-            facts = _read_outline(old_file)
-            if facts is None:  # it's missing or damaged
-                continue
-            new_file = self.locate(cluster_of(facts), sources_key)
-            make_private_folder(self._folder)
-            if not new_file.exists() or new_file.stat().st_mtime <= old_file.stat().st_mtime:  # the newer data wins
-                old_file.replace(new_file)
-            old_file.unlink(missing_ok=True)
-        index.unlink(missing_ok=True)
-
-
-def _list_files_of_1_6(file_of_1_7: Path, config_file: Path, policy: Policy) -> list[Path]:
-    """Return the other paths at which 1.6.0 may have saved the last data that 1.7.0 has in `file_of_1_7`."""
-    has_from_option = "sources" in read_overrides()
-    folders = [file_of_1_7.parent]
-    # A build of 1.6.0 named its folder after the site's output folder, whichever cluster it read. So a preview with
-    # --from leaves that file alone: it may be another cluster's. A server's folder hasn't changed since.
-    if not policy.last_data and (policy.stays_online or not has_from_option):
-        site_dir = policy.site_dir or str(read_config(config_file).get("site_dir") or "site")
-        folders.append(find_last_data(config_file.parent / site_dir))
-    names = [file_of_1_7.name]
-    if has_from_option:  # 1.6.0 didn't name the file after a cluster that --from had chosen
-        names.append("cluster.json")
-    files = []
-    for folder in folders:
-        files += [folder / name for name in names if folder / name != file_of_1_7]
-    return files
+    def _prepare_place(self, file: Path, sources_key: str) -> Path | None:
+        """Return the path that a file's data belongs at, in a folder that exists; None if it's missing or damaged."""
+        facts = _read_outline(file)
+        if facts is None:
+            return None
+        make_private_folder(self._folder)
+        return self.locate(cluster_of(facts), sources_key)
 
 
 def keep_last_data(

@@ -101,7 +101,7 @@ def hide_by_other_names(
     places: Collection[Place],
 ) -> Entries:
     """Hide each application that `hide` lists by another name, unless that's an application's or a namespace's."""
-    # A namespace that only Git's manifests mention doesn't count, or software that 1.7.0 hid would be shown.
+    # A namespace that only Git's manifests mention doesn't count, or software that `hide` lists would be shown.
     taken = set(map(key_of, found["applications"] | found["names"]))
     patterns = [entry.lower() for entry in written if "*" in entry]
     meant = set()

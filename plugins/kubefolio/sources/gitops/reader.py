@@ -18,6 +18,7 @@ from kubefolio.facts.kind_names import list_full_names, split_entry
 from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.facts.problems import SourceProblem
 from kubefolio.facts.repository import (
+    OTHER_REPOSITORY,
     ApplicationVersions,
     DeclaredApplication,
     DeclaredApplicationSet,
@@ -54,7 +55,7 @@ from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
 from kubefolio.sources.gitops.files.history import read_history
 from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
-from kubefolio.sources.gitops.files.repository import NO_JSONNET, NO_PATH, OTHER_REPOSITORY, BlobCache, Obj, Repo
+from kubefolio.sources.gitops.files.repository import NO_JSONNET, NO_PATH, BlobCache, Obj, Repo
 from kubefolio.sources.gitops.files.revisions import PastRevisions, Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.follow import environments, flux
@@ -65,7 +66,7 @@ from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_pat
 if TYPE_CHECKING:
     from kubefolio.sources.gitops.describe.named_kinds import CustomCounts
 
-__all__ = ["GitopsFacts", "GitopsSettings", "open_past", "read"]
+__all__ = ["GitopsFacts", "open_past", "read"]
 
 MAX_PASSES = 5
 """How often to read the repository at most, since a chart that Helm renders may deploy further charts."""

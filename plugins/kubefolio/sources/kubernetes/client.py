@@ -110,11 +110,6 @@ def connect(settings: KubernetesSettings) -> Connection:
     )
 
 
-def list_contexts(settings: KubernetesSettings) -> tuple[str, ...]:
-    """Return the names of the kubeconfig's contexts; empty if it can't be read."""
-    return tuple(sorted(list_context_names(settings.kubeconfig)))
-
-
 def is_in_cluster(settings: KubernetesSettings) -> bool:
     """Return whether to use the pod's service account."""
     asked = settings.context or settings.kubeconfig or os.environ.get("KUBECONFIG")

@@ -1,4 +1,4 @@
-# What 1.9.0 offered, and what it made of source/. Never remove an entry.
+# What 1.9.0 made of source/, and what it offered.
 commands:
   try: [--context, --dev-addr, --kubeconfig, --max-work, --port, --prometheus, --pull-charts, -a, -q]
   init: [--address, --collector, --context, --deploy, --encrypt, --engine, --from, --hook, --image, --kubeconfig, --name,

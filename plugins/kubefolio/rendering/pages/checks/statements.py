@@ -25,7 +25,7 @@ from kubefolio.rendering.pages.checks.network import (
 from kubefolio.rendering.pages.checks.proof import Proof, Statement
 from kubefolio.rendering.pages.checks.redundancy import find_quorum, find_replicas
 
-__all__ = ["FIRST_STEPS", "STATEMENTS", "Proof", "Statement", "try_statements"]
+__all__ = ["FIRST_STEPS", "STATEMENTS", "Proof", "try_statements"]
 
 FIRST_STEPS = {"restores": 0, "policies": 1, "backups": 2}
 """Protections to fix first."""

@@ -4,6 +4,7 @@ from collections import Counter
 
 import msgspec
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
 from kubefolio.facts.grouping.idle import is_setting
@@ -45,7 +46,7 @@ from kubefolio.sources.gitops.describe.start_secrets import (
 from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
-from kubefolio.sources.gitops.files.documents import Plain, is_object
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Build, Obj
 from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import chart_name, sources_of

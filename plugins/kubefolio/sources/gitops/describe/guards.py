@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, strings
@@ -15,7 +16,6 @@ from kubefolio.sources.gitops.describe.guesses import app_template
 from kubefolio.sources.gitops.describe.network import Place
 from kubefolio.sources.gitops.describe.other_routes import list_tunnel_mentions
 from kubefolio.sources.gitops.files import documents
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.known_charts import find_chart
 

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from kubefolio.facts.grouping import members as rules
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import is_collection, is_product, name_folder
-from kubefolio.facts.repository import Chart, DeclaredApplication, DeclaredSource
+from kubefolio.facts.repository import OTHER_REPOSITORY, Chart, DeclaredApplication, DeclaredSource
 from kubefolio.facts.software import find_known
 from kubefolio.facts.values import mapping, string, text
 from kubefolio.sources.gitops.describe.declaration import declared
@@ -18,7 +18,7 @@ from kubefolio.sources.gitops.describe.grouping import Division, Group, distribu
 from kubefolio.sources.gitops.describe.members import Members, is_workload
 from kubefolio.sources.gitops.describe.shared_stores import Services, find_shared_stores, group_apart
 from kubefolio.sources.gitops.describe.unread import is_remote
-from kubefolio.sources.gitops.files.repository import NO_PATH, OTHER_REPOSITORY, Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import NO_PATH, Build, Obj, UnrenderedChart
 from kubefolio.sources.gitops.follow.delivery import Delivery, Node
 from kubefolio.sources.gitops.follow.repeats import without_repeats
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS

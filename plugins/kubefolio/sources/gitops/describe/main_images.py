@@ -20,7 +20,7 @@ from kubefolio.facts.kinship import (
     list_prefixes,
     list_runs,
 )
-from kubefolio.facts.repository import DeclaredSource
+from kubefolio.facts.repository import OTHER_REPOSITORY, DeclaredSource
 from kubefolio.facts.software import find_known, list_publishers, plain
 from kubefolio.facts.values import string
 from kubefolio.sources.gitops.describe.container_choice import (
@@ -32,12 +32,7 @@ from kubefolio.sources.gitops.describe.container_choice import (
 )
 from kubefolio.sources.gitops.describe.guesses.value_images import find_bare_tag, list_value_containers
 from kubefolio.sources.gitops.files.remote_charts import NOT_PACKAGED
-from kubefolio.sources.gitops.files.repository import (
-    OTHER_REPOSITORY,
-    Build,
-    Obj,
-    UnrenderedChart,
-)
+from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.containers import (
     LONG_RUNNING,
     SHORT_LIVED,

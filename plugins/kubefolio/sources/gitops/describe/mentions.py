@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.grouping.operated import OPERATED
 from kubefolio.facts.kinship import is_store
@@ -18,7 +19,6 @@ from kubefolio.sources.gitops.describe.network import Place
 from kubefolio.sources.gitops.describe.offers import POSTGRES, REFLECTOR, is_plain_custom
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend_on_values
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.images import POD_PARENTS
 from kubefolio.sources.gitops.render.operated import describes_program

@@ -19,11 +19,13 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import decode
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES
 from kubefolio.facts.network import Backend, DeclaredNetwork
 from kubefolio.facts.repository import (
     FLUX_ITSELF,
+    OTHER_REPOSITORY,
     UNREAD_BASE,
     DeclaredApplication,
     DeclaredApplicationSet,
@@ -35,7 +37,6 @@ from kubefolio.facts.values import text
 from kubefolio.sources.gitops.describe.members import is_workload
 from kubefolio.sources.gitops.describe.undeployed import list_read_paths
 from kubefolio.sources.gitops.files.checkout import join
-from kubefolio.sources.gitops.files.documents import decode
 from kubefolio.sources.gitops.files.folders import (
     find_own_folder,
     is_retired_path,
@@ -49,7 +50,6 @@ from kubefolio.sources.gitops.files.repository import (
     NO_PATH,
     NO_RESOURCE,
     NOT_RENDERED,
-    OTHER_REPOSITORY,
     Obj,
     Repo,
 )

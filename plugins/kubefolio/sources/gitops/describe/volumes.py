@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
 from kubefolio.facts.storage import Namer, VolumeClaim
 from kubefolio.facts.stores import STORES
@@ -17,7 +18,7 @@ from kubefolio.integrations.kubernetes.storage import OLDER_CLASS
 from kubefolio.sources.gitops.describe.guesses import app_template
 from kubefolio.sources.gitops.describe.guesses.unused_volumes import is_unused
 from kubefolio.sources.gitops.describe.network import Place, parse_declared
-from kubefolio.sources.gitops.files.documents import Plain, is_object
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import find_chart
 from kubefolio.sources.gitops.render.operated import find_operator, read_own_pod

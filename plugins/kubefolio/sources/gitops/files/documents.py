@@ -9,10 +9,7 @@ import yaml
 from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
 from kubefolio.core.bounded_yaml import Size
-from kubefolio.core.go_yaml import STARTS, AliasEvent, Builder, ScalarEvent
-from kubefolio.core.go_yaml import Plain as Plain  # noqa: PLC0414
-from kubefolio.core.go_yaml import YamlError as YamlError  # noqa: PLC0414
-from kubefolio.core.go_yaml import decode as decode  # noqa: PLC0414
+from kubefolio.core.go_yaml import STARTS, AliasEvent, Builder, Plain, ScalarEvent, YamlError, decode
 from kubefolio.facts.repository import ProblemKind
 from kubefolio.facts.values import dotted, string
 from kubefolio.sources.gitops.files.budget import (

@@ -25,13 +25,14 @@ import msgspec
 
 from kubefolio.core.arithmetic import exact_sum
 from kubefolio.core.files import write_whole
+from kubefolio.core.go_yaml import Plain
 from kubefolio.core.processes import count_workers
 from kubefolio.core.threads import Pool, end_if_stopped, gather
 from kubefolio.facts.problems import CANNOT_PULL, CANNOT_RENDER, SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import MAX_RENDER_S, spend
-from kubefolio.sources.gitops.files.documents import ParsedFile, Plain
+from kubefolio.sources.gitops.files.documents import ParsedFile
 from kubefolio.sources.gitops.files.helm_program import (
     NOT_INSTALLED,
     HelmCpuError,

@@ -15,12 +15,12 @@ import msgspec
 
 from kubefolio.core.cache import Results, read_cached, write_cached
 from kubefolio.core.errors import SourceError
+from kubefolio.core.go_yaml import Plain
 from kubefolio.core.progress import Ticker
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
 from kubefolio.facts.repository import MISSING_PATH, Chart, DocumentProblem, ProblemKind
-from kubefolio.facts.repository import OTHER_REPOSITORY as OTHER_REPOSITORY  # noqa: PLC0414
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import Body, dotted, mapping, nested, string, text
 from kubefolio.sources.gitops.files import documents
@@ -34,7 +34,7 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_values,
 )
 from kubefolio.sources.gitops.files.checkout import Tree
-from kubefolio.sources.gitops.files.documents import Document, ParsedFile, Plain, is_object, parse_file, refuse_file
+from kubefolio.sources.gitops.files.documents import Document, ParsedFile, is_object, parse_file, refuse_file
 from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.revisions import Revisions

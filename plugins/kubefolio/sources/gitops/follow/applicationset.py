@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.repository import ProblemKind
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops.files import documents, globs
@@ -15,7 +16,6 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_values,
 )
 from kubefolio.sources.gitops.files.checkout import OwnRepository
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.patterns import Pattern
 from kubefolio.sources.gitops.files.repository import Obj, Repo
 from kubefolio.sources.gitops.files.selectors import read_labels, read_selector

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import accumulate
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.core.versions import parse_semver
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
@@ -18,7 +19,7 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_top_level,
 )
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
-from kubefolio.sources.gitops.files.documents import Plain, is_object
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.folders import is_retired_path
 from kubefolio.sources.gitops.files.remote_charts import Archive
 from kubefolio.sources.gitops.files.repository import FLUX_KUSTOMIZE, NO_INPUTS, NO_PATH, YAML, Build, Obj, Repo, chart

@@ -27,13 +27,13 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.delivery import REMOTE
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.software import plain
 from kubefolio.facts.stages import HOMES
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops.files.checkout import join
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.folders import is_retired_path, is_trial_path, is_within, list_parents
 from kubefolio.sources.gitops.files.repository import ARGO, YAML, Build, Obj, Repo
 from kubefolio.sources.gitops.follow import environments

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend_characters
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.render.gotemplate import render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, map_strings, merged, to_yaml
 

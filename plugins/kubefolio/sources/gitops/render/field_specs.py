@@ -4,9 +4,9 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from kubefolio.core.bounded_yaml import MAX_DEPTH
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, mapping, mappings, string
 from kubefolio.sources.gitops.files.budget import spend, spend_on_top_level, spend_on_values
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.repository import Obj
 
 _Change = Callable[[Plain], Plain]

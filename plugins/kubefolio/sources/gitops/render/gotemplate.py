@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.sources.gitops.files.budget import (
     MAX_TEMPLATE_WORK,
     LimitError,
@@ -18,7 +19,6 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_top_level,
     spend_on_values,
 )
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.render.template_functions import (
     FLAT,
     FUNCTIONS,

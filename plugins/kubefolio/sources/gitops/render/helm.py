@@ -14,6 +14,7 @@ from dataclasses import replace
 from itertools import filterfalse
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.sources.gitops.files import documents, globs
 from kubefolio.sources.gitops.files.budget import (
@@ -22,7 +23,7 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_values,
 )
 from kubefolio.sources.gitops.files.checkout import join
-from kubefolio.sources.gitops.files.documents import Plain, cut, is_list, is_object
+from kubefolio.sources.gitops.files.documents import cut, is_list, is_object
 from kubefolio.sources.gitops.files.remote_charts import PINNED, Archive, Manifest, Request, hash_inputs
 from kubefolio.sources.gitops.files.repository import (
     AT_LIMIT,

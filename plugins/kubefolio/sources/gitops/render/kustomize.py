@@ -9,6 +9,7 @@ from dataclasses import replace
 from itertools import product
 from urllib.parse import parse_qsl
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import name_with_maker
 from kubefolio.facts.repository import UNREAD_BASE
@@ -19,7 +20,7 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_values,
 )
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
-from kubefolio.sources.gitops.files.documents import Plain, is_object
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.remote_charts import Archive
 from kubefolio.sources.gitops.files.repository import NO_RESOURCE, Build, Obj, Repo, chart
 from kubefolio.sources.gitops.files.submodules import locate_in_submodule

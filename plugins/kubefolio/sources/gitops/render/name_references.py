@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import product
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, mappings, string
 from kubefolio.sources.gitops.files.budget import spend
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.field_specs import edit_field
 

@@ -7,10 +7,10 @@ from dataclasses import replace
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import has_operator_version, is_bundle, is_product, is_similar_name, name_with_maker
-from kubefolio.facts.repository import UNKNOWN_CLASS, DeclaredSource
+from kubefolio.facts.repository import OTHER_REPOSITORY, UNKNOWN_CLASS, DeclaredSource
 from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.facts.values import Body, mapping, mappings
-from kubefolio.sources.gitops.files.repository import OTHER_REPOSITORY, Build, Obj, UnrenderedChart, ValueImage
+from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.containers import SHORT_LIVED, has_lasting_workloads
 from kubefolio.sources.gitops.render.operated import describes_program
 from kubefolio.sources.gitops.render.subscriptions import find_subscribed

@@ -13,6 +13,7 @@ from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
 from kubefolio.core.arithmetic import exact_sum
+from kubefolio.core.go_yaml import Plain
 from kubefolio.core.version_ranges import parse_range
 from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops.files import documents
@@ -24,7 +25,6 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_top_level,
     spend_on_values,
 )
-from kubefolio.sources.gitops.files.documents import Plain
 from kubefolio.sources.gitops.files.patterns import Pattern
 from kubefolio.sources.gitops.files.yaml_output import write_scalar
 

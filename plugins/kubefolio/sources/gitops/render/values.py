@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from kubefolio.core.go_yaml import resolve
+from kubefolio.core.go_yaml import Plain, YamlError, resolve
 from kubefolio.facts.values import Body, mapping, sequence
 from kubefolio.sources.gitops.files.budget import spend
-from kubefolio.sources.gitops.files.documents import Plain, YamlError, parse
+from kubefolio.sources.gitops.files.documents import parse
 from kubefolio.sources.gitops.render.template_functions import merged
 
 PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")

@@ -4,12 +4,13 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.integrations import tailscale
 from kubefolio.integrations.shared.addresses import zone_of
 from kubefolio.integrations.shared.mentions import list_url_hosts
 from kubefolio.sources.gitops.describe.guesses import app_template
-from kubefolio.sources.gitops.files.documents import Plain, is_object
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import find_chart
 from kubefolio.sources.gitops.render.operated import describes_program, read_ingress_settings
