@@ -26,7 +26,7 @@ def on_config(config: MkDocsConfig) -> MkDocsConfig:
 def on_page_markdown(markdown: str, **_: object) -> str:
     """Name the project's repository and version."""
     repository = urlsplit(_ADDRESS).path.strip("/")
-    return markdown.replace(_PLACEHOLDER, repository).replace("v1.9.0", f"v{_ABOUT['Version']}")
+    return markdown.replace(_PLACEHOLDER, repository).replace("v2.0.0", f"v{_ABOUT['Version']}")
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
