@@ -15,6 +15,7 @@ from benchmarks.table import Line, Report
 from benchmarks.uptime import APPLICATIONS
 from benchmarks.world import build_world
 from examples.homelab.world.names import number
+from kubefolio.collect.recording.history import locate_private, read_example_history, read_lines
 from kubefolio.facts.base import Origin, Reading, Untrusted
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.past.history import State, Values, add_state
@@ -23,7 +24,6 @@ from kubefolio.facts.past.traffic_history import record_traffic
 from kubefolio.facts.past.uptime_history import record_uptime
 from kubefolio.facts.traffic import TRAFFIC, Served, Tally, Traffic
 from kubefolio.facts.uptime import HostUptime, Span, Timeline, Uptime, combine, overlay, time_of
-from kubefolio.pipeline.recording.history import locate_private, read_example_history, read_lines
 from tests.real.monitoring import DAY, END, HOUR
 
 _YEAR_AIM_KB = 2200

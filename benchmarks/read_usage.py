@@ -20,15 +20,15 @@ import msgspec
 from benchmarks.facts import NOW, read_objects
 from benchmarks.query_costs import QueryCost, Server
 from benchmarks.world import build_world, count_nodes
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.recording.history import write_uptime
+from kubefolio.collect.recording.recall import recall_uptime
+from kubefolio.collect.recording.traffic import keep_traffic
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import QUERIES
 from kubefolio.model.zones import locate
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.recording.history import write_uptime
-from kubefolio.pipeline.recording.recall import recall_uptime
-from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.privacy.aliases import AliasSettings, read_key
 from kubefolio.sources import prometheus
 

@@ -9,12 +9,12 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from benchmarks.table import Line, Report
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.recording.history import write_history
+from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.availability import OBJECTIVES
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.recording.history import write_history
-from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources import prometheus
 from tests.real.monitoring import DAY, HOUR, NOW, Front, series

@@ -12,7 +12,7 @@ import hypothesis
 import pytest
 from mkdocs.config.defaults import MkDocsConfig
 
-from kubefolio.core.files import cache_folder
+from kubefolio.support.files import cache_folder
 from tests.comparisons import CASES
 from tests.installing import build_wheel, install_with_pip
 from tests.real.servers.errors import ServerNotFound, are_servers_required

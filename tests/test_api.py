@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from kubefolio import api
+from kubefolio.collect.read import read_example
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
 
 ROOT = Path(__file__).parents[1]

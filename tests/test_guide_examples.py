@@ -15,10 +15,10 @@ import yaml
 from mkdocs.config import load_config
 
 from kubefolio.claims import check_claims, parse_ledger
+from kubefolio.collect.read import read_example
 from kubefolio.config.load import load_settings
 from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_on_demand
-from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import read_decisions
 from tests.engines.sites import SmallSite
 from tests.forking import forked

@@ -14,14 +14,14 @@ import pytest
 from kubefolio.cli.deploy.trial import check_build
 from kubefolio.cli.setup.questions import ask
 from kubefolio.cli.terminal.output import choose, read_key
+from kubefolio.collect.reading.losses import read_replaced
 from kubefolio.config.load import load_settings
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import cache_folder
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.reading.losses import read_replaced
 from kubefolio.privacy.aliases import data_folder
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.files import cache_folder
 from tests.engines.sites import SmallSite
 from tests.installing import ROOT, run
 from tests.scenarios.small_example import SMALL, write_small_example

@@ -9,9 +9,9 @@ import sys
 
 import pytest
 
-from kubefolio.core.arithmetic import exact_sum
+from kubefolio.collect.read import read_example
 from kubefolio.measures.expression import parse_expression
-from kubefolio.pipeline.read import read_example
+from kubefolio.support.arithmetic import exact_sum
 from tests.compat.sites import NEWEST, copy_site, find_key
 from tests.installing import ROOT, UV, run
 from tests.real.servers.programs import find_program

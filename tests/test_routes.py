@@ -9,9 +9,9 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.terminal import plain, plain_lines
 from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.terminal import plain, plain_lines
 from tests.scenarios.hostile import build_hostile_reasons
 from tests.scenarios.hostile_strings import HOSTILE
 from tests.test_sinks import parse_modules

@@ -9,8 +9,8 @@ import jsonschema
 import pytest
 import yaml
 
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tools.schemas import FOLDER, build_all
 
 ROOT = Path(__file__).parents[1]

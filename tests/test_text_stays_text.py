@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
 from kubefolio.cli.diff import Row, format_markdown
-from kubefolio.core.terminal import format_command, plain, plain_lines
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import load_catalogue
+from kubefolio.support.terminal import format_command, plain, plain_lines
 from tests.privacy import public
 from tests.scenarios.objects import found
 

@@ -8,8 +8,8 @@ import pytest
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.claims import check_claims, parse_ledger
+from kubefolio.collect.read import read_example
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.read import read_example
 from tests.model import backup_objects
 
 ROOT = Path(__file__).parents[1]

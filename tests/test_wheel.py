@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 import urllib3
 
+from kubefolio.cli.setup.writers.starter import Answers, build_starter
 from kubefolio.rendering.template_compiler import FILE, FOLDERS
-from kubefolio.scaffold.starter import Answers, build_starter
 from tests.installing import ROOT, UV, install_with_pip, run
 
 SLOW_WAYS = ("pip with the newest dependencies", "pip from Git", "uv tool")

@@ -9,7 +9,7 @@ from mypy.types import FunctionLike
 def _refuse_floats(call: FunctionSigContext) -> FunctionLike:
     for numbers in call.args[0]:
         if "float" in str(call.api.get_expression_type(numbers)):
-            call.api.fail("Python 3.11 adds floats differently. Use exact_sum from core/arithmetic.py", call.context)
+            call.api.fail("Python 3.11 adds floats differently. Use exact_sum from support/arithmetic.py", call.context)
     return call.default_signature
 
 

@@ -17,7 +17,6 @@ from babel.messages.catalog import Catalog
 from babel.messages.extract import extract
 from babel.messages.pofile import write_po
 
-from kubefolio.core.language import DOMAIN, LOCALE, Message, read_catalogue
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import CATALOGUE, title_of
@@ -25,6 +24,7 @@ from kubefolio.measures.gitops import OBJECT_RULE, RULE
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.model.stack import LAYERS
+from kubefolio.support.language import DOMAIN, LOCALE, Message, read_catalogue
 
 PACKAGE = LOCALE.parent
 HEAD = f"# Sentences of kubefolio. Brought up to date by `make messages`; see CONTRIBUTING.md.\n# {DOMAIN}\n"

@@ -11,11 +11,11 @@ from pathlib import Path
 import click
 
 from kubefolio.cli import COMMANDS, load_command, main
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import MEASURES
 from kubefolio.measures.base import Measure
 from kubefolio.measures.standard.rules import RULES
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.pages import PAGES
 from kubefolio.rendering.pages.base import Page, World

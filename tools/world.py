@@ -15,12 +15,12 @@ import click
 import urllib3
 import yaml
 
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import KINDS
-from kubefolio.pipeline.read import collect
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.crds import install_crds

@@ -12,13 +12,13 @@ from pathlib import Path
 from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.factset import without_named_kinds
 from kubefolio.facts.past.history import State, Values, add_state
 from kubefolio.facts.past.history_file import encode_lines
 from kubefolio.measures import CATALOGUE
 from kubefolio.model.zones import locate
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.privacy.traffic import withhold_traffic
 

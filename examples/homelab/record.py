@@ -22,14 +22,14 @@ from examples.homelab.world.definitions import build_definitions
 from examples.homelab.world.inventory import load_cluster
 from examples.homelab.world.metrics import write_metrics
 from examples.homelab.world.names import NOW
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.read import collect
+from kubefolio.collect.reading.track_record import add_track_record
 from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
 from kubefolio.facts.base import Reading
 from kubefolio.facts.cluster import Namespace, ServerVersion
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import load_catalogue
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.reading.track_record import add_track_record
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings

@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from os import PathLike
 from pathlib import Path
 
-from kubefolio.core.errors import SnapshotError
+from kubefolio.collect.reading import snapshots as _snapshots
+from kubefolio.collect.recording.history import read_history
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history import NO_HISTORY
@@ -21,12 +22,11 @@ from kubefolio.model.status.drift import Comparison
 from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.version import Version
-from kubefolio.pipeline.reading import snapshots as _snapshots
-from kubefolio.pipeline.recording.history import read_history
 from kubefolio.privacy import aliases as _aliases
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import try_statements
+from kubefolio.support.errors import SnapshotError
 
 __all__ = [
     "Application",

@@ -10,10 +10,10 @@ import pytest
 from kubefolio.claims import Verdict, check_claims, parse_ledger
 from kubefolio.claims.check import describe, find_other_numbers
 from kubefolio.claims.results import parse_results
-from kubefolio.core.errors import LedgerError
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import measure_all
+from kubefolio.support.errors import LedgerError
 from tests.scenarios import LEDGER, scenario, without
 
 

@@ -13,10 +13,10 @@ import sarif_om
 from click.testing import CliRunner, Result
 
 from kubefolio.cli import main
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Reading, Untrusted
 from kubefolio.facts.cluster import ServerVersion
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.scenarios.small_example import SMALL, write_small_example
 
 HOLDS = "- {id: nodes, says: three nodes, measure: nodes.total, expect: 3}\n"

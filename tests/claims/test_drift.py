@@ -19,6 +19,7 @@ from click.testing import CliRunner
 
 from kubefolio.claims import Verdict, check_claims, parse_ledger
 from kubefolio.cli import main
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing, Reading, SourceName, Untrusted
 from kubefolio.facts.factset import FactSet, fields_of, readings
 from kubefolio.facts.metrics import Point
@@ -26,7 +27,6 @@ from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, minute_of
 from kubefolio.measures import CATALOGUE, MEASURES, Measurement, measure_all, measure_on_demand
-from kubefolio.pipeline.read import read_example
 
 CLAIMS = """\
 - {id: nodes, says: a 3-node cluster, measure: nodes.total, expect: == 3}

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from kubefolio.claims import Verdict, check_claims, parse_ledger
+from kubefolio.collect.read import read_example
 from kubefolio.measures import load_catalogue, measure_all
-from kubefolio.pipeline.read import read_example
 
 ROOT = Path(__file__).parents[2]
 LEDGER = """\

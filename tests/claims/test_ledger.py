@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kubefolio.claims import Claim, Ledger, Place, parse_ledger, parse_page
-from kubefolio.core.errors import LedgerError
+from kubefolio.support.errors import LedgerError
 
 GOOD = """\
 - id: applications

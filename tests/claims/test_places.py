@@ -13,7 +13,6 @@ from benchmarks.facts import NOW, read_objects
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.claims.results import parse_results
 from kubefolio.claims.totals import explain_no_total
-from kubefolio.core.errors import KubefolioError
 from kubefolio.facts.base import Missing, Origin, Partial
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_all
@@ -23,6 +22,7 @@ from kubefolio.measures.part_and_total import is_part_of, list_pairs, name_with_
 from kubefolio.rendering.markdown_extension import find
 from kubefolio.rendering.mentions import replace_mentions
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
+from kubefolio.support.errors import KubefolioError
 from tests.engines.sites import SmallSite
 from tests.model import backup_objects
 from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, longhorn

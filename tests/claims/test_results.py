@@ -7,7 +7,7 @@ import pytest
 from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.claims.results import parse_results
 from kubefolio.claims.targets import settle_target
-from kubefolio.core.errors import LedgerError
+from kubefolio.support.errors import LedgerError
 
 HEAD = "| Métrica | Objetivo | Actual | Estado |\n|:--|:--|:--|:--|\n"
 

@@ -12,8 +12,8 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.collect.read import read_example
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.model.manifests import deployment
 
 EXAMPLE = encode_snapshot(read_example()).decode().replace('"example": true', '"example": false')

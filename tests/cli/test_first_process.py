@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.pipeline.publish.test_loop import ROOT, wait
+from tests.publish.test_loop import ROOT, wait
 
 CONTAINER = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--kill-child"]
 DOCKERFILES = ("Dockerfile", "plugins/kubefolio/assets/deploy/Dockerfile.j2")

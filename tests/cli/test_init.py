@@ -17,9 +17,9 @@ from kubefolio.cli.deploy.online import find_pages_url
 from kubefolio.cli.setup.tried import remember_answers
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.core.files import tried_file, write_whole
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.support.files import tried_file, write_whole
 from tests.cli.test_exposure import BLOG, HIDDEN
 from tests.forking import forked
 from tests.model.manifests import thing

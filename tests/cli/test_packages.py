@@ -8,8 +8,8 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.cli.deploy.writers.missing_packages import find_missing
 from kubefolio.cli.terminal.output import add_uvx
-from kubefolio.scaffold.missing_packages import find_missing
 
 CLONE = str(Path(__file__).parents[2])
 

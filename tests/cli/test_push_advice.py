@@ -7,7 +7,7 @@ import pytest
 
 from kubefolio.cli.advice.disclosure import ONLY_PRIVATE
 from kubefolio.cli.deploy.push import check_pushed
-from tests.pipeline.test_private_files import PRIVATE, git
+from tests.authoring.test_private_files import PRIVATE, git
 
 
 @pytest.fixture(autouse=True)

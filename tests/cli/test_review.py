@@ -15,13 +15,13 @@ from click.testing import CliRunner, Result
 
 from benchmarks.facts import read_objects
 from kubefolio.cli import main
+from kubefolio.cli.setup.writers.starter import Answers, build_starter
+from kubefolio.cli.setup.writers.team import without_person
 from kubefolio.config.load import load_settings
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import read_decisions
-from kubefolio.scaffold.starter import Answers, build_starter
-from kubefolio.scaffold.team import without_person
 from tests.forking import forked
 from tests.model.reach import HOME, PUBLIC, cluster, ingress
 from tests.privacy import public

@@ -21,10 +21,10 @@ from click.testing import CliRunner
 from kubefolio.cli import main
 from kubefolio.cli.terminal.port import hold_port
 from kubefolio.cli.try_ import show_exposure
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.read import read_example
 from tests.model.manifests import deployment
 from tests.real.servers.ports import free_port
 from tests.scenarios import scenario

@@ -15,17 +15,17 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.core.progress import listen
-from kubefolio.core.threads import Pool, gather
 from kubefolio.engines.zensical.output import list_broken_links
 from kubefolio.pipeline.rules import fold_alike, judge_pages
+from kubefolio.support.progress import listen
+from kubefolio.support.threads import Pool, gather
+from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.pipeline.test_ways import commit
 from tests.real.servers.faults import delay, reply
 from tests.real.servers.faulty import faulty_http, prometheus_answer
 from tests.real.servers.ports import free_port
-from tests.scaffold.test_beside import git
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 FOR_EVER = 3600

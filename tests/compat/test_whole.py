@@ -8,10 +8,10 @@ import pytest
 import yaml
 
 from kubefolio.api import read_history
+from kubefolio.collect.reading.snapshots import open_snapshot
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.reading.snapshots import open_snapshot
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import read_decisions
 from tests.comparisons import CASES

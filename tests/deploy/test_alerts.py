@@ -5,7 +5,7 @@ import subprocess
 import pytest
 import yaml
 
-from kubefolio.pipeline.publish.loop import Metrics
+from kubefolio.publish.loop import Metrics
 from tests.deploy.rendered import NAME, render
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.programs import find_program

@@ -13,9 +13,9 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import load_command, main
+from kubefolio.cli.deploy.writers.routing import Routing
+from kubefolio.cli.deploy.writers.values import Target, render_settings
 from kubefolio.facts.factset import FactSet
-from kubefolio.scaffold.routing import Routing
-from kubefolio.scaffold.values import Target, render_settings
 from tests.deploy.rendered import (
     CHART,
     COLLECTOR,

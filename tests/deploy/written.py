@@ -6,9 +6,9 @@ from contextlib import chdir
 from itertools import product
 from pathlib import Path
 
+from kubefolio.cli.deploy.writers.pipelines import render_pipelines
+from kubefolio.cli.deploy.writers.repository import Repository
 from kubefolio.config.settings import Settings
-from kubefolio.scaffold.pipelines import render_pipelines
-from kubefolio.scaffold.repository import Repository
 
 _PLUGINS = {".": "[search]", "notes": "[social, git-revision-date-localized]"}
 """The folder of a site in its repository → its plugins."""

@@ -12,9 +12,9 @@ from mkdocs.config import load_config
 from msgspec.structs import replace
 
 from kubefolio.facts.snapshot import encode_snapshot
+from tests.collect.test_regrouping import read_cluster
 from tests.engines.sites import SmallSite
 from tests.model.programs import program
-from tests.pipeline.test_regrouping import read_cluster
 
 UNITS = {
     "gitea": program("gitea/gitea", "gitea/gitea:1.24"),

@@ -10,6 +10,7 @@ import pytest
 from bs4 import BeautifulSoup
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.edition import Edition
 from kubefolio.facts.base import Missing
 from kubefolio.facts.fleet import Cluster, unread
 from kubefolio.facts.snapshot import write_snapshot
@@ -17,7 +18,6 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.measures.standard.rules import Finding
 from kubefolio.measures.standard.score import Scorer, score_all
 from kubefolio.measures.standard.settings import Exemption, Standard
-from kubefolio.pipeline.edition import Edition
 from tests.engines.sites import SmallSite
 from tests.model.test_short_names import deploy
 from tests.privacy import KEY

@@ -10,9 +10,9 @@ import pytest
 import yaml
 from markdown_it import MarkdownIt
 
-from kubefolio.core.cache import Results
 from kubefolio.engines.to_markdown import convert_for_grep
 from kubefolio.rendering.components.encode import encode
+from kubefolio.support.cache import Results
 from tests.engines.sites import ENGINES, SmallSite
 
 NOTICE = "> **This site has private data. Don't publish it.** As of 22 Nov 2026, 12:00 UTC.\n"

@@ -9,8 +9,8 @@ from bs4 import BeautifulSoup
 from msgspec.structs import replace
 from PIL import Image
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
 
 pytestmark = pytest.mark.slow

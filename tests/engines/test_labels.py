@@ -10,10 +10,10 @@ import yaml
 from bs4 import BeautifulSoup
 from msgspec.structs import replace
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import encode_lines
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, thing
 from tests.scenarios.healthy import build_healthy

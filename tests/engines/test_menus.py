@@ -7,9 +7,9 @@ import yaml
 from bs4 import BeautifulSoup
 from msgspec.structs import replace
 
+from kubefolio.cli.setup.writers.starter import POST, Answers, build_starter, write_starter
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
-from kubefolio.scaffold.starter import POST, Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
 

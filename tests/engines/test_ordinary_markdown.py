@@ -10,12 +10,12 @@ from bs4 import BeautifulSoup
 from jinja2 import Environment
 from markdown import markdown
 
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.masking import mask
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.unmasking import unmask_html
 from kubefolio.rendering.markdown_extension import KubefolioExtension
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 
 TEXT = """

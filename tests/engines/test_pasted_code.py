@@ -8,11 +8,11 @@ import pytest
 from bs4 import BeautifulSoup
 from jinja2 import DebugUndefined, DictLoader, Environment, StrictUndefined, TemplateError
 
-from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
+from kubefolio.authoring.macro_mistakes import describe_macro_mistake
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
 from kubefolio.rendering.macros.pasted_code import PastedCode
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
 

@@ -8,15 +8,15 @@ from importlib.metadata import version
 
 import pytest
 
+from kubefolio.authoring.unpublished.left_out import LeftOut
 from kubefolio.cli.advice.old_builder import examine_builders
 from kubefolio.cli.deploy.push import check_pushed
-from kubefolio.pipeline.own_pages.left_out import LeftOut
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
-from kubefolio.scaffold.team import without_person
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
+from kubefolio.cli.setup.writers.team import without_person
+from tests.authoring.test_private_files import git
 from tests.engines.sites import SmallSite
 from tests.engines.test_private_pages import read_built
 from tests.forking import forked
-from tests.pipeline.test_private_files import git
 
 pytestmark = pytest.mark.slow
 

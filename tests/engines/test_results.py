@@ -13,10 +13,10 @@ from bs4 import BeautifulSoup
 
 from kubefolio.claims import Claim, Ledger, Place, check_claims
 from kubefolio.claims.results import parse_results
+from kubefolio.collect.read import read_example
 from kubefolio.facts.past.history import State
 from kubefolio.measures import measure_all
 from kubefolio.measures.traffic import describe_probe_share
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
 from tests.engines.sites import SmallSite

@@ -10,7 +10,7 @@ import pytest
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.publish.loop import Metrics
+from kubefolio.publish.loop import Metrics
 from tests.engines.sites import ENGINES, SmallSite
 
 FALSE_CLAIM = "- {id: nodes, says: 3 nodes, measure: nodes.total, expect: '== 3'}\n"

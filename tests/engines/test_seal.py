@@ -6,7 +6,7 @@ import sys
 import pytest
 import yaml
 
-from kubefolio.pipeline.publish.seal import SEAL
+from kubefolio.publish.seal import SEAL
 from tests.engines.sites import SmallSite
 
 pytestmark = pytest.mark.slow

@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
 

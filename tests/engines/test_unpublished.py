@@ -11,11 +11,11 @@ import markdown
 import pytest
 import yaml
 
-from kubefolio.core.page_text import blank_todos, remove_todos
+from kubefolio.authoring.unpublished.draft_links import unlink_drafts
+from kubefolio.authoring.written import list_unpublished
+from kubefolio.collect.policy import Policy
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.own_pages.draft_links import unlink_drafts
-from kubefolio.pipeline.own_pages.written import list_unpublished
-from kubefolio.pipeline.policy import Policy
+from kubefolio.support.page_text import blank_todos, remove_todos
 from tests.engines.sites import ENGINES, SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
 

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from kubefolio.collect.recording.history import skim_history, write_history
 from kubefolio.facts.base import NotReadError, attempt
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.past.history import History, State, skim, unfold
 from kubefolio.facts.past.history_file import encode_lines
-from kubefolio.pipeline.recording.history import skim_history, write_history
 from tests.scenarios import scenario
 
 FIRST_DAY = datetime(2016, 1, 1, tzinfo=UTC)

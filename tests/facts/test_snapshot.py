@@ -11,12 +11,12 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import NOT_RECORDED, Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot, write_snapshot
 from kubefolio.measures import measure_all
+from kubefolio.support.errors import SnapshotError
 from tests.facts.strategies import reading_of
 from tests.scenarios import BUILDERS, scenario
 from tests.scenarios.moments import NOW

@@ -10,14 +10,14 @@ import msgspec
 import yaml
 
 from kubefolio.claims.expectation import build_test, parse_terms
-from kubefolio.core import bounded_yaml
-from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.history import add_state, skip_misdated, unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.sources.gitops.files.documents import ParsedFile, parse_file
 from kubefolio.sources.gitops.render.gotemplate import Library, render
 from kubefolio.sources.gitops.render.template_functions import FUNCTIONS, GoTemplateError
+from kubefolio.support import bounded_yaml
+from kubefolio.support.errors import SnapshotError
 from tests.rendering.components import text_rules
 
 

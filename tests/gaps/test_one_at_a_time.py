@@ -13,6 +13,9 @@ from msgspec.structs import replace
 
 from benchmarks.facts import CORE, read_objects
 from kubefolio.cli import main
+from kubefolio.collect.read import collect
+from kubefolio.collect.recording.history import read_history, write_history
+from kubefolio.collect.recording.states import take_state
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history import History, State
@@ -20,9 +23,6 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import measure_all
 from kubefolio.measures.standard.score import SCORER
-from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.recording.history import read_history, write_history
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.rendering.components.notice import Site
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.dump import read_dump

@@ -13,7 +13,7 @@ import brotli
 import pytest
 import urllib3
 
-from kubefolio.pipeline.publish.files import content_time
+from kubefolio.publish.files import content_time
 from tests.image.building import Image, Workshop, output_for_anyone, read_only_command, serving
 from tests.image.context import PLANTED, write_context
 from tests.scenarios.planted import find_planted, needle

@@ -17,6 +17,7 @@ import pytest
 import urllib3
 import yaml
 
+from tests.cli.writers.own_site import follow_advice, write_own_site
 from tests.image import test_image
 from tests.image.building import Image, read_only_command
 from tests.model.manifests import thing
@@ -24,7 +25,6 @@ from tests.privacy.releases import release
 from tests.real.servers.ports import LOOPBACK, free_port
 from tests.real.servers.process import listens, running
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import follow_advice, write_own_site
 
 pytestmark = test_image.pytestmark
 

@@ -15,6 +15,7 @@ import pytest
 import urllib3
 import yaml
 
+from tests.cli.writers.own_site import write_own_site
 from tests.deploy.rendered import containers_of, workloads_of
 from tests.image import test_image
 from tests.image.building import read_only_command, serving
@@ -22,7 +23,6 @@ from tests.model.manifests import deployment, thing
 from tests.real.servers import helm
 from tests.real.servers.registry import running_registry
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import write_own_site
 
 pytestmark = test_image.pytestmark
 

@@ -5,10 +5,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from kubefolio.cli.deploy.argocd import SiteApplication, check_application
+from kubefolio.cli.deploy.writers.repository import to_https
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.verdict import NotKnown
-from kubefolio.scaffold.repository import to_https
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.isolated.manifests import web_application

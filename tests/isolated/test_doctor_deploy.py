@@ -9,9 +9,9 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.core.files import cache_folder
+from kubefolio.support.files import cache_folder
+from tests.cli.writers.own_site import follow_advice, write_own_site
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import follow_advice, write_own_site
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 pytestmark = pytest.mark.usefixtures("own_cache")

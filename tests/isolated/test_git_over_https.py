@@ -4,8 +4,8 @@ import subprocess
 
 import pytest
 
-from kubefolio.core.errors import SourceError
 from kubefolio.sources.gitops import reader
+from kubefolio.support.errors import SourceError
 from tests.isolated.manifests import web_application
 
 

@@ -15,6 +15,7 @@ import pytest
 import urllib3
 import yaml
 
+from tests.cli.writers.own_site import HOST, write_own_site
 from tests.isolated.manifests import web_application
 from tests.model.manifests import thing
 from tests.real.servers.argocd import API, build_application
@@ -23,7 +24,6 @@ from tests.real.servers.process import answers, run_tool, wait_until
 from tests.real.servers.programs import find_program
 from tests.real.servers.traefik import build_gateway, build_traefik, running_traefik
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.own_site import HOST, write_own_site
 
 KUBEFOLIO = Path(sys.executable).with_name("kubefolio")
 REPOSITORY = "ann/portfolio"

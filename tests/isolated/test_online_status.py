@@ -6,11 +6,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from kubefolio.cli.deploy.online import check_online
+from kubefolio.cli.deploy.writers.values import Target, render_settings
 from kubefolio.facts.factset import FactSet
-from kubefolio.scaffold.values import Target, render_settings
+from tests.cli.writers.conftest import site  # noqa: F401  # a fixture
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
-from tests.scaffold.conftest import site  # noqa: F401  # a fixture
 
 LOGS = "kubectl -n me logs -l app.kubernetes.io/instance=me -c builder --tail=50"
 

@@ -4,11 +4,11 @@ import sys
 
 import pytest
 
+from tests.cli.writers.own_site import write_own_site
+from tests.cli.writers.test_fitting_in import storage
 from tests.isolated.test_going_online import REPOSITORY, owner, wait_until_deployed  # noqa: F401  # a fixture
 from tests.real.servers import programs
 from tests.real.servers.process import run_tool
-from tests.scaffold.own_site import write_own_site
-from tests.scaffold.test_fitting_in import storage
 
 RELEASE = "ff11ec06"
 NAME = "portfolio"

@@ -5,14 +5,14 @@ from dataclasses import replace
 import pytest
 
 from kubefolio.claims import check_claims, parse_ledger
-from kubefolio.core.errors import LedgerError
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.history import rename
 from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.fleet import measure_fleet
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.states import take_state
+from kubefolio.support.errors import LedgerError
 from tests.scenarios import without
 
 

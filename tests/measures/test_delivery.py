@@ -11,6 +11,8 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import collect, read_example
+from kubefolio.collect.recording.states import take_state
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import Deployed
@@ -24,8 +26,6 @@ from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.measures.base import take
 from kubefolio.measures.delivery import build_measures
-from kubefolio.pipeline.read import collect, read_example
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from tests.model.manifests import thing
 from tests.scenarios.objects import U, found

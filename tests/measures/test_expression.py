@@ -7,12 +7,12 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import load_catalogue, measure_all
 from kubefolio.measures.base import Unit, Value
 from kubefolio.measures.expression import build_compute, parse_expression
+from kubefolio.support.errors import SettingsError
 from tests.privacy import public
 from tests.privacy.test_names import namespaces
 from tests.scenarios import scenario, without

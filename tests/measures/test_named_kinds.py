@@ -7,13 +7,13 @@ import pytest
 from msgspec import structs
 
 from kubefolio.claims import check_claims, parse_ledger
-from kubefolio.core.errors import LedgerError
+from kubefolio.collect.kind_counts import keep_counts
 from kubefolio.facts.base import Missing, Partial
 from kubefolio.facts.named_kinds import Counts
 from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.measures import CATALOGUE, measure_on_demand
 from kubefolio.measures.fleet import measure_fleet
-from kubefolio.pipeline.kind_counts import keep_counts
+from kubefolio.support.errors import LedgerError
 from tests.scenarios.named_kinds import MACHINES, READY, TOTAL, add_kinds, build_machines
 
 BOTH = f"{READY}/{TOTAL}"

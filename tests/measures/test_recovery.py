@@ -7,12 +7,12 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.history import read_history, write_history
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.history import History, State, rename
 from kubefolio.measures import CATALOGUE, measure_all
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.history import read_history, write_history
-from kubefolio.pipeline.recording.states import take_state
 from tests.model.backup_objects import CNPG, volsync, volume
 from tests.model.manifests import deployment, thing
 

@@ -7,11 +7,11 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.applications import applications
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.guesses import has_guessed_exposure, has_guessed_version
-from kubefolio.pipeline.read import collect
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, route

@@ -6,6 +6,7 @@ from functools import partial
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.integrations import KINDS
@@ -13,7 +14,6 @@ from kubefolio.model.applications import applications
 from kubefolio.model.data.storage import Storage
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.verdict import NotKnown
-from kubefolio.pipeline.read import read_example
 from tests.model.backup_objects import CASES, shop
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios import without

@@ -5,10 +5,10 @@ import html
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.model.applications import applications, list_with_apart
-from kubefolio.pipeline.recording.states import take_state
 from tests.model.manifests import service, thing
 from tests.model.running import (
     JUST_NOW,

@@ -8,13 +8,13 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.claims import check_claims
 from kubefolio.claims.ledger import Claim, Ledger, Place
+from kubefolio.collect.newcomers import list_named, list_recorded
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications, list_apart
 from kubefolio.model.lookup import index_listed
-from kubefolio.pipeline.newcomers import list_named, list_recorded
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read

@@ -7,9 +7,9 @@ from typing import get_args
 import msgspec
 import pytest
 
-from kubefolio.core.language import use_language
 from kubefolio.facts.software import Group, Software
 from kubefolio.model.software import SoftwareCatalogue, describe, our_software, plain, read_rows, software_catalogue
+from kubefolio.support.language import use_language
 from tests.scenarios import scenario
 
 OURS = SoftwareCatalogue(read_rows())

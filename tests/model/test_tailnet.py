@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
 from tests.model.manifests import deployment, service, thing
 from tests.model.running import argo_application

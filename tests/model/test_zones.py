@@ -8,13 +8,13 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.network import Backend, DeclaredNetwork, Route
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.integrations.shared.addresses import zone_of
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.read import read_example
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios.objects import U, found
 

@@ -1,1 +1,1 @@
-"""Tests of `kubefolio.pipeline.read`."""
+"""Tests of `kubefolio.pipeline`."""

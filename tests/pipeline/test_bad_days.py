@@ -18,8 +18,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, rule, run_state_machine_as_test
 
 from kubefolio.cli import main
-from kubefolio.pipeline.publish.record import read_record
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
+from kubefolio.publish.record import read_record
 from tests.privacy import KEY, redactor
 from tests.real.servers.faults import Answer, Faults, status
 from tests.real.servers.httpserver import serving

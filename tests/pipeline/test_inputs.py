@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from kubefolio.collect.policy import Policy
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.inputs import WatchedFiles
-from kubefolio.pipeline.policy import Policy
 from tests.scenarios.named_deployment import write_deployment
 
 DUMP = {"sources": {"kubernetes": {"dump": "dump"}}}

@@ -15,12 +15,13 @@ import pytest
 import yaml
 from msgspec.structs import replace
 
+from kubefolio.collect.policy import Policy
+from kubefolio.collect.read import read_site
+from kubefolio.collect.reading.last_data import find_last_data, find_sources_folder, list_last_data
 from kubefolio.config.load import load_settings
-from kubefolio.core.files import cache_folder, find_asset
-from kubefolio.pipeline.policy import Policy
-from kubefolio.pipeline.read import read_site
-from kubefolio.pipeline.reading.last_data import find_last_data, find_sources_folder, list_last_data
 from kubefolio.pipeline.rules import fold_alike, judge_pages
+from kubefolio.support.files import cache_folder, find_asset
+from tests.cli.writers.test_beside import git
 from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment, describe_object
@@ -28,7 +29,6 @@ from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.faulty import faulty_http
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import write_kubeconfig
-from tests.scaffold.test_beside import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 

@@ -9,8 +9,8 @@ import subprocess
 import yaml
 
 from benchmarks.facts import read_objects
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.model.manifests import deployment, labels, service, thing

@@ -11,18 +11,18 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.options import CONFIG
+from kubefolio.collect.read import read_site
+from kubefolio.collect.recording.history import read_lines
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
-from kubefolio.core.errors import SnapshotError
-from kubefolio.core.files import find_asset
 from kubefolio.facts.past.history import unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.facts.past.merging import merge_histories
-from kubefolio.pipeline.read import read_site
-from kubefolio.pipeline.recording.history import read_lines
+from kubefolio.support.errors import SnapshotError
+from kubefolio.support.files import find_asset
+from tests.cli.writers.test_beside import git
 from tests.privacy.releases import release
 from tests.privacy.test_encrypted_snapshot import KEY, NODE, OTHER_KEY, VARIABLE, commit, site, write_cluster  # noqa: F401
-from tests.scaffold.test_beside import git
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 

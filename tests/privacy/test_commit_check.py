@@ -11,10 +11,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubefolio.core.files import cache_folder
 from kubefolio.privacy.aliases import Aliases
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.reach import find_obstacles
+from kubefolio.support.files import cache_folder
+from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.model.manifests import thing
 from tests.pipeline.test_bad_days import describe_deployment
@@ -22,7 +23,6 @@ from tests.privacy.test_encrypted_snapshot import KEY, VARIABLE, commit
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import write_kubeconfig
-from tests.scaffold.test_beside import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 

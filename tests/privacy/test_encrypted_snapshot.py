@@ -15,11 +15,11 @@ from kubefolio.cli.deploy.snapshots import has_plain_snapshot
 from kubefolio.config.load import load_settings
 from kubefolio.privacy.aliases import ALIAS, Aliases, AliasSettings, table_path
 from kubefolio.privacy.encryption import decrypt, derive_identity, encrypt
+from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.model.manifests import thing
 from tests.privacy.releases import DOMAIN, release, run_in_terminal
 from tests.real.servers.programs import find_program
-from tests.scaffold.test_beside import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 

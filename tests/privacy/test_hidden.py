@@ -6,14 +6,14 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import encode_lines
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.history import read_history, write_history
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from tests.model.manifests import deployment, service, thing

@@ -3,9 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.privacy.decisions import Choice
 from kubefolio.privacy.key_check import check_key
+from kubefolio.support.errors import SettingsError
 from tests.privacy import public, redactor
 from tests.privacy.test_names import namespaces
 

@@ -11,15 +11,15 @@ import msgspec
 import pyrage
 import pytest
 
-from kubefolio.core.errors import SnapshotError
-from kubefolio.core.git_ignore import keep_line_ends
+from kubefolio.collect.reading.snapshots import open_snapshot
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.reading.snapshots import open_snapshot
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.encryption import MAX_UNPACKED, derive_identity, encrypt
+from kubefolio.support.errors import SnapshotError
+from kubefolio.support.git_ignore import keep_line_ends
+from tests.cli.writers.test_beside import git
 from tests.privacy.test_encrypted_snapshot import KEY, VARIABLE, commit, site
-from tests.scaffold.test_beside import git
 
 __all__ = ["site"]
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -136,7 +136,7 @@ _OPEN_IN_ONE_GIB = """
 import resource, sys
 resource.setrlimit(resource.RLIMIT_AS, (2**30, 2**30))
 from kubefolio import api
-from kubefolio.core.errors import SnapshotError
+from kubefolio.support.errors import SnapshotError
 try:
     print(api.read_snapshot(sys.argv[1]).edition)
 except SnapshotError as error:

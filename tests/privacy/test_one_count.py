@@ -15,13 +15,13 @@ from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.review import list_groups, make_decisions
 from kubefolio.privacy.waiting import find_waiting
+from tests.cli.writers.test_beside import git
 from tests.comparisons import CASES
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, thing
 from tests.model.reach.test_git import read
 from tests.privacy import KEY, public, redactor
 from tests.privacy.releases import read_releases, release
-from tests.scaffold.test_beside import git
 from tests.sources.gitops.test_sets_as_meant import build_set, read_set
 
 OTHER_KEY = b"the key of a runner that lacks the right one"

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from kubefolio.core.mermaid import LIBRARY, read_mermaid
-from kubefolio.scaffold.team import without_person
+from kubefolio.cli.setup.writers.team import without_person
+from kubefolio.support.mermaid import LIBRARY, read_mermaid
 from tests.privacy import KEY
 from tests.privacy.releases import DOMAIN, release, run_in_terminal, start_site
 

@@ -12,8 +12,11 @@ import msgspec
 import pytest
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.authoring.stories import OwnPages
 from kubefolio.claims import parse_ledger
-from kubefolio.core.errors import SettingsError
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.past.history import History
@@ -21,14 +24,11 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.pipeline.generate import render as render_clusters
-from kubefolio.pipeline.own_pages.stories import OwnPages
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Decisions, _Protection, read_decisions, write_decisions
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from kubefolio.support.errors import SettingsError
 from tests.engines.sites import SmallSite
 from tests.model.backup_objects import NIGHT
 from tests.model.dependencies.worlds import application, read_folders

@@ -6,10 +6,10 @@ import pytest
 import yaml
 from msgspec.structs import asdict, replace
 
+from kubefolio.collect.edition import Edition
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.repository import DeclaredApplication
-from kubefolio.pipeline.edition import Edition
 from kubefolio.pipeline.rules import judge_names
 from kubefolio.privacy.decisions import Choice, Decisions, read_decisions, write_decisions
 from kubefolio.privacy.redact import Redactor

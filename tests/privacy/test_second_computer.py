@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from kubefolio.privacy.aliases import AliasSettings, key_path
+from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.privacy.test_encrypted_snapshot import OTHER_KEY, VARIABLE, commit, write_cluster
-from tests.scaffold.test_beside import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 

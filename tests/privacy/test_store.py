@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.privacy.aliases import AliasSettings, read_key, refuse_published, write_table
+from kubefolio.support.errors import SettingsError
 
 
 def mode(path: Path) -> int:

@@ -7,7 +7,7 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.pipeline.read import read_example
+from kubefolio.collect.read import read_example
 from tests.model.backup_objects import BOUND, NIGHT
 from tests.model.manifests import deployment, service, thing
 from tests.privacy import public

@@ -4,11 +4,11 @@ from contextlib import nullcontext
 
 import pytest
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import DeclaredApplication, Readme
 from kubefolio.privacy.decisions import Choice
 from kubefolio.privacy.key_check import check_key
+from kubefolio.support.errors import SettingsError
 from tests.privacy import public, redactor
 from tests.scenarios.objects import found
 

@@ -6,10 +6,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
 from tests.scenarios.objects import U, found
 

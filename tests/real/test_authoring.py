@@ -8,12 +8,12 @@ import pytest
 import yaml
 from playwright.sync_api import expect
 
-from kubefolio.core.mermaid import LIBRARY, is_our_copy, read_mermaid
+from kubefolio.cli.setup.writers.starter import Answers, build_starter
 from kubefolio.privacy.scripts import add_policies
-from kubefolio.scaffold.starter import Answers, build_starter
+from kubefolio.support.mermaid import LIBRARY, is_our_copy, read_mermaid
+from tests.cli.writers.join.existing import copy_existing_site
 from tests.engines.sites import SmallSite
 from tests.real.servers.chromium import settle
-from tests.scaffold.join.existing import copy_existing_site
 
 NGINX = Path(__file__).parents[2] / "nginx.conf"
 DIAGRAMS = """# Diagrams

@@ -11,10 +11,10 @@ import urllib3
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.factset import readings
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.owner import add_owner_measures
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server

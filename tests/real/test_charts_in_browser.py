@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from playwright.sync_api import expect
 
-from kubefolio.pipeline.read import read_example
+from kubefolio.collect.read import read_example
 from tests.real.servers.nginx import running_nginx
 from tests.rendering.pages.drawn import read_amount, read_charts
 

@@ -16,9 +16,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kubefolio.collect.read import read_site
 from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.read import read_site
 from tests.deploy.rendered import DEPLOY, NAME, Manifest, containers_of, pod_of, render
 from tests.real.conftest import StartFaultyHttp
 from tests.real.servers import faults

@@ -3,10 +3,10 @@
 import pytest
 
 from kubefolio.claims import parse_ledger
+from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.queries import BLOCKS
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.network import find_blocked_attackers

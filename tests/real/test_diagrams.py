@@ -7,12 +7,12 @@ import yaml
 from playwright.sync_api import expect
 
 from examples.homelab.record import SNAPSHOT
-from kubefolio.core.mermaid import LIBRARY, read_mermaid
 from kubefolio.facts.base import Missing
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.rendering.diagram.text import Box, Diagram, write_mermaid
 from kubefolio.rendering.diagram.views import VIEWS, draw_diagram
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.mermaid import LIBRARY, read_mermaid
 from tests.comparisons import CASES
 from tests.engines.sites import SmallSite
 from tests.model.reach.test_git import read

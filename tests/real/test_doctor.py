@@ -9,7 +9,7 @@ from pathlib import Path
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.scaffold.cluster import read_object
+from kubefolio.cli.deploy.writers.cluster import read_object
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.rbac import NAME, render_rbac
 from tests.real.conftest import StartPrometheus

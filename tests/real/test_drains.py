@@ -8,14 +8,14 @@ from uuid import uuid4
 
 import pytest
 
+from tests.cli.writers.test_fitting_in import storage
+from tests.cli.writers.test_values import ROUTE
 from tests.model.manifests import thing
 from tests.real.servers.control_plane import NODES, running_control_plane
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubelets import read_readiness
 from tests.real.servers.process import wait_until
 from tests.real.test_init_deploy import Computer
-from tests.scaffold.test_fitting_in import storage
-from tests.scaffold.test_values import ROUTE
 
 pytestmark = [pytest.mark.nightly, pytest.mark.timeout(900)]
 

@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 import urllib3
 
+from tests.cli.writers.join.existing import copy_existing_site
 from tests.installing import ROOT
 from tests.real.servers.process import wait_until
-from tests.scaffold.join.existing import copy_existing_site
 from tests.scenarios.deployed_cluster import write_deployed_cluster
 
 MAX_COMMANDS, MAX_ANSWERS = 5, 8

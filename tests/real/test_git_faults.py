@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SourceError
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.support.errors import SourceError
 from tests.real.conftest import StartFaultyHttp
 from tests.real.servers import faults
 from tests.real.servers.faults import Answer

@@ -13,11 +13,11 @@ from click.testing import CliRunner
 from examples.homelab.record import Stage
 from examples.homelab.world.names import NOW
 from kubefolio.cli import main
+from kubefolio.collect.edition import make_public
+from kubefolio.collect.read import collect
+from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.fleet import Cluster
-from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.read import collect
-from kubefolio.pipeline.recording.history import read_history, write_history
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

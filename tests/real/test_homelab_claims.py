@@ -10,8 +10,8 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.claims import parse_ledger
+from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import load_catalogue
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.sources import prometheus

@@ -18,8 +18,8 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.collect.read import read_example
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.deploy.rendered import Manifest, pod_of, workloads_of
 from tests.forking import forked
 from tests.real.conftest import ServeSite

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from benchmarks.facts import NOW as WEEK_END
 from benchmarks.metrics import list_series
 from benchmarks.remote_write import serving_series
+from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import QUERIES
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import NOW

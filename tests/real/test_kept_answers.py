@@ -9,10 +9,10 @@ import pytest
 import urllib3
 from msgspec.structs import replace
 
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.sources import prometheus
 from kubefolio.sources.prometheus.present import ask_until_now
 from kubefolio.sources.prometheus.restarts import ask_for_restarts

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 
 from examples.homelab.record import Stage, without_endpoint
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.integrations import KINDS
 from kubefolio.measures import Measurement, measure_all
-from kubefolio.pipeline.read import collect
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.real.kubectl_counts import Listed, Obj, count_all, list_with_kubectl
 from tests.scenarios import scenario

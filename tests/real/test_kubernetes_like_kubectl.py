@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from kubefolio.config.environment import list_contexts
-from kubefolio.core.errors import SourceError
 from kubefolio.sources.http import FetchError
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+from kubefolio.support.errors import SourceError
 from tests.real.servers import faults
 from tests.real.servers.kubeclient import ADMIN_TOKEN
 from tests.real.servers.tunnel import running_tunnel

@@ -9,13 +9,13 @@ from click.testing import CliRunner
 from kubefolio.claims.check import check_claims
 from kubefolio.claims.ledger import parse_ledger
 from kubefolio.cli import main
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import list_permitted_namespaces, list_skipped
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
 from kubefolio.rendering.components.notice import Site, build_notices

@@ -8,17 +8,17 @@ from pathlib import Path
 
 import pytest
 
+from kubefolio.collect.read import collect, read_site
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import gitops_applications
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.read import collect, read_site
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.errors import SnapshotError
 from tests.real.conftest import PODS
 from tests.real.servers import faults
 from tests.real.servers.faulty import FaultyProxy, faulty_proxy

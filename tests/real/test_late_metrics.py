@@ -19,10 +19,10 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.core.files import cache_folder
+from kubefolio.collect.reading.without_waiting import BEING_READ, WAS_READ
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.reading.without_waiting import BEING_READ, WAS_READ
+from kubefolio.support.files import cache_folder
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crds

@@ -9,15 +9,16 @@ from pathlib import Path
 
 import pytest
 
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.stack import GROUPS, recognise_stack
-from kubefolio.pipeline.read import collect
 from kubefolio.rendering.components.notice import Site
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from tests.cli.writers.test_starter import build
 from tests.comparisons import CASES
 from tests.model.manifests import WORLDS
 from tests.real.conftest import skip_or_fail_without_server
@@ -25,7 +26,6 @@ from tests.real.reading import NOW
 from tests.real.servers.apiserver import running_apiserver
 from tests.rendering.pages.rendered import seen
 from tests.rendering.single_cluster import render
-from tests.scaffold.test_starter import build
 from tools.world import load_objects, read_objects
 
 pytestmark = pytest.mark.comparison

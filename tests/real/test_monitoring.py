@@ -7,6 +7,11 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.claims import parse_ledger
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.edition import make_public
+from kubefolio.collect.read import read_site
+from kubefolio.collect.recording.history import write_history
+from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -16,11 +21,6 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import QUERIES, Catalogue, measure_all, power
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.promql import BY_ID, latest
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.read import read_site
-from kubefolio.pipeline.recording.history import write_history
-from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.pipeline.rules import Severity, judge_sources
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.uptime import describe_uptime

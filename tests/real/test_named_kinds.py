@@ -11,6 +11,8 @@ from typing import Any
 
 import pytest
 
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -18,8 +20,6 @@ from kubefolio.facts.named_kinds import MAX_CELL, MAX_ROWS, Counts, NamedKind
 from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.reading.live import read_sources
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.comparisons import read_upstream_crds
 from tests.engines.sites import SmallSite

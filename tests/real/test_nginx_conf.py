@@ -15,7 +15,7 @@ import brotli
 import pytest
 import urllib3
 
-from tests.pipeline.publish.tiny import publish
+from tests.publish.tiny import publish
 from tests.real.servers.nginx import Nginx
 
 CONF = Path(__file__).parents[2] / "nginx.conf"

@@ -8,8 +8,8 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.privacy.blocked import find_blocked
+from tests.cli.writers.own_site import HOST, write_own_site
 from tests.deploy.rendered import render
-from tests.scaffold.own_site import HOST, write_own_site
 
 PAGE = """# Home
 

@@ -7,11 +7,11 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, known_answer
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.base import World

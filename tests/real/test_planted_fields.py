@@ -16,13 +16,13 @@ from typing import Any
 import msgspec
 import pytest
 
+from kubefolio.collect.reading.live import GITOPS_FIELDS
 from kubefolio.facts.base import Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.reading.live import GITOPS_FIELDS
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.prometheus.wire import parse_answer
 from tests.comparisons import CASES, read_upstream_crds

@@ -6,8 +6,8 @@ from datetime import datetime, timedelta
 import pytest
 from msgspec.structs import replace
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.engines.sites import SmallSite
 
 PAGES = {

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.metrics import Query
+from kubefolio.support.errors import SettingsError
 from tests.real.conftest import StartFaultyHttp
 from tests.real.reading import NOON, START, as_numbers, ask
 from tests.real.servers import faults

@@ -10,16 +10,16 @@ from urllib.parse import quote_plus
 import msgspec
 import pytest
 
+from kubefolio.collect.read import collect, read_example, read_site
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.core.errors import SnapshotError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot, write_snapshot
 from kubefolio.measures import QUERIES
-from kubefolio.pipeline.read import collect, read_example, read_site
 from kubefolio.sources.prometheus import PrometheusSettings
+from kubefolio.support.errors import SnapshotError
 from tests.real.conftest import StartFaultyHttp
 from tests.real.reading import NOON, START
 from tests.real.servers import faults

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 import urllib3
 
-from tests.pipeline.publish.test_loop import wait
+from tests.publish.test_loop import wait
 from tests.real.servers.nginx import Nginx
 from tests.real.visitors import PAUSE, load
 

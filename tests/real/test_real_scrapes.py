@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.advice.metrics import examine_prometheus
+from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.uptime import minute_of, time_of
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus
 from kubefolio.sources.prometheus.targets import read_scrapes
 from tests.model.manifests import deployment

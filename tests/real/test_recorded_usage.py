@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.read import collect
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
 from tests.real.conftest import skip_or_fail_without_server

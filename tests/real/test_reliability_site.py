@@ -18,6 +18,7 @@ import pytest
 from examples.homelab.record import Stage
 from examples.homelab.world.names import NOW
 from kubefolio.claims import parse_ledger
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -25,7 +26,6 @@ from kubefolio.facts.metrics import Query
 from kubefolio.measures import CATALOGUE, load_catalogue
 from kubefolio.measures.availability import OBJECTIVES, Objective, list_days
 from kubefolio.measures.base import describe_minutes, format_value
-from kubefolio.pipeline.read import collect
 from kubefolio.rendering.components.notice import Site
 from kubefolio.sources.prometheus import PrometheusSettings
 from tests.real.conftest import StartFaultyHttp

@@ -17,11 +17,11 @@ import pytest
 
 from kubefolio.cli.advice.upkeep import list_other_warnings
 from kubefolio.config.load import load_settings
-from kubefolio.core.progress import listen
 from kubefolio.facts.problems import sum_up_charts
 from kubefolio.sources.gitops.files.helm_program import run_helm
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from kubefolio.support.progress import listen
 from tests.cli.test_init import CONFIG, run
 from tests.real.servers import helm
 from tests.real.servers.faults import delay

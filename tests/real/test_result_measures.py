@@ -12,9 +12,9 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.cli.advice.metrics import examine_prometheus
+from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_all
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus
 from tests.model.manifests import thing
 from tests.privacy import public

@@ -3,8 +3,8 @@
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.scaffold.entrances import list_entrances
-from kubefolio.scaffold.routing import plan_routing
+from kubefolio.cli.deploy.writers.entrances import list_entrances
+from kubefolio.cli.deploy.writers.routing import plan_routing
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.model.manifests import thing
 

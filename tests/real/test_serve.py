@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from tests.engines.mkdocs.test_plugins import write_site
 from tests.forking import forked
 from tests.real.servers.kubeclient import ApiServer

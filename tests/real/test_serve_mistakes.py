@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.scaffold.starter import Answers, build_starter, write_starter
+from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from tests.real.test_serve import TIMEOUT_S, until
 from tests.scenarios.small_example import SMALL, write_small_example
 

@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import QUERIES
-from kubefolio.pipeline.callbacks import ignore
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import NOW

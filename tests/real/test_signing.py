@@ -13,11 +13,11 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubefolio.core.errors import SourceError
 from kubefolio.privacy.decisions import Choice, Decisions
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.signing import sign
+from kubefolio.support.errors import SourceError
 from tests.deploy.rendered import DEPLOY, NAME, render
 from tests.forking import forked
 from tests.real.conftest import ServeSite, StartPrometheus

@@ -15,7 +15,7 @@ import pytest
 import urllib3
 from playwright.sync_api import expect
 
-from kubefolio.pipeline.read import read_example
+from kubefolio.collect.read import read_example
 from kubefolio.privacy.scripts import policy
 from tests.real.servers.chromium import Browser, settle
 from tests.real.servers.nginx import Nginx

@@ -12,11 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.language import tr_known, use_language
 from kubefolio.measures import load_catalogue
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
+from kubefolio.support.language import tr_known, use_language
 from tests.real.servers.chromium import Browser
 from tests.real.site import ROOT
 from tests.scenarios import SITE, scenario

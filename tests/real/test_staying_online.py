@@ -8,10 +8,10 @@ from hashlib import sha256
 
 import pytest
 
+from kubefolio.collect.reading.last_data import list_last_data
 from kubefolio.facts.factset import cluster_of
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.pipeline.publish.record import read_record
-from kubefolio.pipeline.reading.last_data import list_last_data
+from kubefolio.publish.record import read_record
 from tests.engines.sites import ENGINES, SmallSite
 from tests.real.conftest import PODS
 from tests.real.servers import faults

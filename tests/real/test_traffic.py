@@ -8,6 +8,12 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.edition import make_public
+from kubefolio.collect.reading.fallback import fall_back
+from kubefolio.collect.recording.history import write_history
+from kubefolio.collect.recording.recall import recall_uptime
+from kubefolio.collect.recording.traffic import keep_traffic
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import StatedExposure
@@ -15,12 +21,6 @@ from kubefolio.facts.factset import readings
 from kubefolio.facts.past.history import NO_HISTORY
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.measures import CATALOGUE, measure_on_demand
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.reading.fallback import fall_back
-from kubefolio.pipeline.recording.history import write_history
-from kubefolio.pipeline.recording.recall import recall_uptime
-from kubefolio.pipeline.recording.traffic import keep_traffic
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.rendering.pages import application, metrics

@@ -9,6 +9,10 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.edition import make_public
+from kubefolio.collect.recording.history import read_history, write_history
+from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import readings
 from kubefolio.facts.snapshot import encode_snapshot
@@ -16,10 +20,6 @@ from kubefolio.facts.traffic import Tally, add_by_day
 from kubefolio.integrations.traefik.metrics import hash_match
 from kubefolio.measures.availability.objective import PUBLIC_SERVICES
 from kubefolio.model.zones import locate, state_exposure
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.edition import make_public
-from kubefolio.pipeline.recording.history import read_history, write_history
-from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.sources import prometheus

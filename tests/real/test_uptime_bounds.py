@@ -5,15 +5,15 @@ from itertools import groupby
 
 import pytest
 
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.recording.history import write_history
+from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.uptime import time_of
 from kubefolio.measures import measure_all
 from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.measures.availability.objective import WINDOWS
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.recording.history import write_history
-from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.sources import prometheus
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, running_front, series

@@ -9,6 +9,9 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.advice.metrics import examine_prometheus
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.recording.history import write_uptime
+from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
@@ -17,9 +20,6 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.availability import OBJECTIVES, read_window
 from kubefolio.model.zones import locate, state_exposure
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.recording.history import write_uptime
-from kubefolio.pipeline.recording.recall import recall_uptime
 from kubefolio.sources import prometheus
 from tests.model.manifests import deployment, service, thing
 from tests.real.conftest import skip_or_fail_without_server

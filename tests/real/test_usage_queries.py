@@ -4,10 +4,10 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.cli.advice.metrics import examine_prometheus
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.read import read_example
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, answer
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page

@@ -17,7 +17,6 @@ from jinja2.defaults import DEFAULT_FILTERS, DEFAULT_TESTS
 from markdown import Markdown
 from pymdownx.superfences import fence_code_format
 
-from kubefolio.core.errors import PageError
 from kubefolio.engines.mkdocs.markdown_copy import convert_prose
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.fleet import Cluster
@@ -26,6 +25,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.prose import Printed
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
 from kubefolio.rendering.macros.variables import list_filters, wrap_facts
+from kubefolio.support.errors import PageError
 from tests.scenarios import scenario, without
 from tests.scenarios.hostile_strings import HOSTILE, INVISIBLE
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import PageError
 from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.pages.layout import write_tree
+from kubefolio.support.errors import PageError
 from tests.rendering.pages.rendered import private_files
 from tests.rendering.single_cluster import render
 from tests.scenarios import SHARES_HOSTILE, SITE, scenario

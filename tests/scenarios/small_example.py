@@ -5,10 +5,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.read import read_example
 
 SMALL = {"snapshot": "small.json"}
 """The options of a site that shows it."""

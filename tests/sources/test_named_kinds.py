@@ -7,21 +7,21 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.read import read_site
+from kubefolio.collect.reading.completion import complete_from
+from kubefolio.collect.reading.fallback import fall_back
+from kubefolio.collect.reading.live import read_sources
+from kubefolio.collect.reading.named_kinds import select_named
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.core.conversion import convert
-from kubefolio.core.text import TextError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.named_kinds import Counts
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, write_snapshot
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.read import read_site
-from kubefolio.pipeline.reading.completion import complete_from
-from kubefolio.pipeline.reading.fallback import fall_back
-from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.named_kinds import select_named
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.conversion import convert
+from kubefolio.support.text import TextError
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
 

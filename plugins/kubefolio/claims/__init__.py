@@ -16,7 +16,7 @@ Rules for callers:
 
 - Pass the measurements of the edition that you show. This package reads no source, and redacts nothing.
 - A missing value never makes a claim fail. The outcome is then `cannot-tell`, so don't treat "not `fails`" as met.
-- A mistake in a claim, such as an unknown measure, raises `core.errors.LedgerError` with a line for each mistake.
+- A mistake in a claim, such as an unknown measure, raises `support.errors.LedgerError` with a line for each mistake.
 - A failed claim raises nothing. `pipeline.rules.judge_claims` decides whether it stops the build.
 """
 

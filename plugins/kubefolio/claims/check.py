@@ -20,10 +20,6 @@ from kubefolio.claims.totals import (
     explain_undecidable,
     explain_wrong_total,
 )
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import Message, use_language
-from kubefolio.core.owner_file import read_duration
-from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, Origin
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
@@ -31,6 +27,10 @@ from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
 from kubefolio.measures.coverage import COVERED, find_least
 from kubefolio.measures.part_and_total import name_failures, split_total
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import Message, use_language
+from kubefolio.support.owner_file import read_duration
+from kubefolio.support.terminal import plain
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
 

@@ -6,7 +6,7 @@ import re
 from itertools import takewhile
 
 from kubefolio.claims import vocabulary
-from kubefolio.core.frozen import frozen
+from kubefolio.support.frozen import frozen
 
 NO_MEASURE = ""
 _END = re.compile(r"[.!?;](?<!e\.g\.)(?=\s)|[•·]|\n[ \t]*\n|\n(?=[ \t]*[|\-*#\d])")

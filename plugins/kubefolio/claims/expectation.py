@@ -11,11 +11,11 @@ import re
 from collections.abc import Callable
 from decimal import Decimal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.spelling import read_number, tidy
-from kubefolio.core.version_ranges import Comparison
-from kubefolio.core.versions import VersionNumber
 from kubefolio.facts.base import Missing
+from kubefolio.support.frozen import frozen
+from kubefolio.support.spelling import read_number, tidy
+from kubefolio.support.version_ranges import Comparison
+from kubefolio.support.versions import VersionNumber
 
 _LIST = re.compile(r"in\s*\[(.*)\]", re.DOTALL | re.IGNORECASE)
 _CONTAINS = re.compile(r"contains\s+(.+)", re.DOTALL | re.IGNORECASE)

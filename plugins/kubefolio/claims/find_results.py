@@ -19,9 +19,9 @@ from kubefolio.claims.results import (
     strip_markup,
 )
 from kubefolio.claims.vocabulary import CLUSTER, OTHER_SYSTEM
-from kubefolio.core.frozen import frozen
-from kubefolio.core.page_text import blank_code
-from kubefolio.core.text import line_at
+from kubefolio.support.frozen import frozen
+from kubefolio.support.page_text import blank_code
+from kubefolio.support.text import line_at
 
 _VALUE = r"^(actual|current|value|results?|measured|achieved|today|now|after|valor|resultado|medido|real|hoy|después)"
 _POSTGRES = r"postgres\w*|cnpg|cloudnative-?pg"

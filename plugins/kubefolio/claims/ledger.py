@@ -10,16 +10,16 @@ from typing import Any, Literal
 import yaml
 
 from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
-from kubefolio.core.bounded_yaml import YamlLimitError
-from kubefolio.core.errors import LedgerError
-from kubefolio.core.front_matter import find_misspelt, parse_front_matter
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import ENGLISH, current_language, tr_known
-from kubefolio.core.page_text import blank_code_blocks
-from kubefolio.core.spelling import spell_duration, suggest
-from kubefolio.core.text import Mistake, TextError, naming
-from kubefolio.core.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
 from kubefolio.measures.part_and_total import list_names
+from kubefolio.support.bounded_yaml import YamlLimitError
+from kubefolio.support.errors import LedgerError
+from kubefolio.support.front_matter import find_misspelt, parse_front_matter
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import ENGLISH, current_language, tr_known
+from kubefolio.support.page_text import blank_code_blocks
+from kubefolio.support.spelling import spell_duration, suggest
+from kubefolio.support.text import Mistake, TextError, naming
+from kubefolio.support.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
 
 Severity = Literal["fail", "warn"]
 

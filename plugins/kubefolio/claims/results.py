@@ -12,10 +12,10 @@ from itertools import pairwise, takewhile
 from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
 from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse, spell_measure_name
 from kubefolio.claims.totals import advise_all
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import ENGLISH, mark
-from kubefolio.core.page_text import blank_code
-from kubefolio.core.text import line_at
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import ENGLISH, mark
+from kubefolio.support.page_text import blank_code
+from kubefolio.support.text import line_at
 
 MY_WORD = "mine"
 """Stands in a link for the name of a claim or measure, if only the owner vouches for the words."""

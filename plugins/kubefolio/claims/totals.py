@@ -10,12 +10,12 @@ from msgspec import structs
 from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim
 from kubefolio.claims.targets import BARE_NUMBER
-from kubefolio.core.language import Message, trn
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measure, Measurement
 from kubefolio.measures.base import Bounds
 from kubefolio.measures.days import find_range
 from kubefolio.measures.part_and_total import is_built_in, is_part_of, list_pairs, name_with_total, split_total
+from kubefolio.support.language import Message, trn
 
 _INEXACT = Missing("its total isn't known exactly", "undecidable")
 NOT_ITS_TOTAL = Message("it isn't a part of its total")

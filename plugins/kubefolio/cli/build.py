@@ -16,32 +16,32 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, count, show, show_error, working
+from kubefolio.collect.callbacks import Takeover
+from kubefolio.collect.policy import Policy
+from kubefolio.collect.reading.last_data import find_last_data
+from kubefolio.collect.reading.losses import refuse_worse_site
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import KubefolioError, SettingsError
-from kubefolio.core.git_ignore import exclude_from_git
-from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.problems import SourceProblem
-from kubefolio.pipeline.callbacks import Takeover
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
-from kubefolio.pipeline.policy import Policy
-from kubefolio.pipeline.publish.committed_history import copy_committed_history
-from kubefolio.pipeline.publish.disk import prepare_for_disk
-from kubefolio.pipeline.publish.folders import add_generation, replace_site
-from kubefolio.pipeline.publish.leftover import describe_private_leftover
-from kubefolio.pipeline.publish.record import BuildRecord, read_record, write_record
-from kubefolio.pipeline.publish.seal import add_seal, remove_seal
-from kubefolio.pipeline.publish.styles import allow_sources, allow_styles
-from kubefolio.pipeline.reading.last_data import find_last_data
-from kubefolio.pipeline.reading.losses import refuse_worse_site
 from kubefolio.pipeline.rules import ONLINE_ALREADY, judge_empty, list_blockers, qualify_scan
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
+from kubefolio.publish.committed_history import copy_committed_history
+from kubefolio.publish.disk import prepare_for_disk
+from kubefolio.publish.folders import add_generation, replace_site
+from kubefolio.publish.leftover import describe_private_leftover
+from kubefolio.publish.record import BuildRecord, read_record, write_record
+from kubefolio.publish.seal import add_seal, remove_seal
+from kubefolio.publish.styles import allow_sources, allow_styles
 from kubefolio.rendering.look import has_our_look
 from kubefolio.rendering.pages.layout import write_tree
+from kubefolio.support.errors import KubefolioError, SettingsError
+from kubefolio.support.git_ignore import exclude_from_git
+from kubefolio.support.owner_file import read_duration
 
 
 def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None) -> timedelta | None:
@@ -98,7 +98,7 @@ def build_command(
     if every:
         if into is None:
             raise click.UsageError("--every needs --into DIR")
-        from kubefolio.pipeline.publish.loop import build_again  # noqa: PLC0415  # in the cluster only
+        from kubefolio.publish.loop import build_again  # noqa: PLC0415  # in the cluster only
 
         command = [sys.executable, "-m", "kubefolio", "build", "--into", str(into)]
         command.append("--strict" if strict else "--no-strict")
@@ -174,7 +174,7 @@ def _saying_that_it_stopped(content: Content) -> Iterator[None]:
 
 def _read_chart_policy() -> dict[str, list[str]]:
     """Return `contentSecurityPolicy` of the chart's values. `doctor --deploy` reports mistakes in them."""
-    from kubefolio.scaffold.layout import find_values  # noqa: PLC0415  # for nginx only
+    from kubefolio.cli.deploy.writers.layout import find_values  # noqa: PLC0415  # for nginx only
 
     try:
         return msgspec.convert(read_config(Path(find_values())).get("contentSecurityPolicy"), dict[str, list[str]])
@@ -213,7 +213,7 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         if content.site.is_private:
             prepare_for_disk(site, content.portfolio.site_url, has_folder_urls=not content.places.index)
         if into:
-            from kubefolio.pipeline.publish.files import finish_site  # noqa: PLC0415  # for nginx only
+            from kubefolio.publish.files import finish_site  # noqa: PLC0415  # for nginx only
 
             has_other_theme = not content.site.look
             allow_styles(site, everywhere=has_other_theme)

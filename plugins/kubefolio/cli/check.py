@@ -11,6 +11,7 @@ from pathlib import Path
 
 import click
 
+from kubefolio.authoring.written import read_pages
 from kubefolio.cli.claim_findings import check_own_claims
 from kubefolio.cli.commit_check import CommittedSite
 from kubefolio.cli.options import CONFIG, need_site, site_options
@@ -20,20 +21,19 @@ from kubefolio.cli.reviewing.undecided import check_names
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
 from kubefolio.cli.terminal.output import Finding, count, exit_code, show, working
+from kubefolio.collect.edition import list_site_problems
+from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
-from kubefolio.core.front_matter import find_front_mistakes
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, name_cluster, sum_up
-from kubefolio.pipeline.edition import list_site_problems
-from kubefolio.pipeline.own_pages.written import read_pages
-from kubefolio.pipeline.publish.leftover import describe_private_leftover
-from kubefolio.pipeline.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER, qualify_scan
 from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN, Report
 from kubefolio.privacy.known import ORDER
+from kubefolio.publish.leftover import describe_private_leftover
+from kubefolio.support.front_matter import find_front_mistakes
 
 
 @click.command("check")

@@ -10,6 +10,8 @@ import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 
+from kubefolio.authoring.application_measures import judge_measured_applications
+from kubefolio.authoring.written import read_pages
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.cli.advice.obstacles import Obstacles
@@ -17,19 +19,17 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import count_proposals
 from kubefolio.cli.terminal.output import Finding, Level, count
-from kubefolio.core.errors import LedgerError
-from kubefolio.core.owner_file import suggest
-from kubefolio.core.page_text import BEFORE_TARGET, blank_code
-from kubefolio.core.text import line_at
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures.applications import NOT_LISTED
 from kubefolio.measures.part_and_total import explain_unknown_in_page
-from kubefolio.pipeline.own_pages.application_measures import judge_measured_applications
-from kubefolio.pipeline.own_pages.written import read_pages
 from kubefolio.pipeline.steps import locate_targets
 from kubefolio.rendering.components.verdict import MY_WORD
 from kubefolio.rendering.portfolio.profile import claim_targets
+from kubefolio.support.errors import LedgerError
+from kubefolio.support.owner_file import suggest
+from kubefolio.support.page_text import BEFORE_TARGET, blank_code
+from kubefolio.support.text import line_at
 
 REFERENCE = re.compile(rf"(?:{BEFORE_TARGET})(claim|measure)(?::|\([\"'])([\w./@-]+)")
 """The name of a claim or measure in a link or macro."""

@@ -13,36 +13,36 @@ from tempfile import TemporaryDirectory
 
 from msgspec import structs
 
+from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.advice.alias_key import examine_key
 from kubefolio.cli.deploy.way import read_mode
+from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, parse_error, shorten, working
+from kubefolio.collect.callbacks import Remark, ignore
+from kubefolio.collect.edition import list_scan_names
+from kubefolio.collect.reading.collected import has_snapshot
+from kubefolio.collect.reading.last_data import list_last_data
+from kubefolio.collect.reading.live import read_sources
+from kubefolio.collect.reading.losses import lists_nothing
+from kubefolio.collect.reading.scan_names import add_scan_names
+from kubefolio.collect.reading.snapshots import Snapshot
+from kubefolio.collect.recording.history import skim_history
+from kubefolio.collect.stated.statements import add_statements
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.core.files import write_whole
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of, fields_of, readings
 from kubefolio.facts.fleet import unread
 from kubefolio.facts.problems import is_failure, name_cluster
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.callbacks import Remark, ignore
-from kubefolio.pipeline.edition import list_scan_names
-from kubefolio.pipeline.own_pages.own_texts import read_own_words
-from kubefolio.pipeline.reading.collected import has_snapshot
-from kubefolio.pipeline.reading.last_data import list_last_data
-from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.reading.losses import lists_nothing
-from kubefolio.pipeline.reading.scan_names import add_scan_names
-from kubefolio.pipeline.reading.snapshots import Snapshot
-from kubefolio.pipeline.recording.history import skim_history
-from kubefolio.pipeline.stated.statements import add_statements
-from kubefolio.scaffold.record import name_snapshot
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.reach import find_obstacles, identify_cluster
+from kubefolio.support.files import write_whole
 
 _PATIENCE_S = 4.5
 """With the half second that late attempts get to end, a commit waits for five seconds."""

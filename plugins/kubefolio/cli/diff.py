@@ -14,14 +14,22 @@ from typing import NamedTuple
 import click
 import msgspec
 
+from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
+from kubefolio.collect.callbacks import Warn, ignore
+from kubefolio.collect.edition import make_redactor, write_aliases
+from kubefolio.collect.read import choose_name_filter, collect, read_example
+from kubefolio.collect.reading.collected import open_newest
+from kubefolio.collect.reading.last_data import keep_last_data
+from kubefolio.collect.reading.snapshots import open_snapshot, parse_snapshot
+from kubefolio.collect.recording.collected_history import skim_with_collected
+from kubefolio.collect.recording.history import read_example_history, skim_history
+from kubefolio.collect.recording.states import take_state
+from kubefolio.collect.stated.stated_applications import state_applications
+from kubefolio.collect.stated.stated_dependencies import state_dependencies
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
-from kubefolio.core.errors import LockedSnapshotError, SettingsError, SnapshotError, SourceError
-from kubefolio.core.programs import run
-from kubefolio.core.terminal import plain
-from kubefolio.core.versions import find_direction
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap
@@ -38,24 +46,16 @@ from kubefolio.model.applications import Application, list_copies, list_with_apa
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import has_only_git, state_exposure
-from kubefolio.pipeline.callbacks import Warn, ignore
-from kubefolio.pipeline.edition import make_redactor, write_aliases
-from kubefolio.pipeline.read import choose_name_filter, collect, read_example
-from kubefolio.pipeline.reading.collected import open_newest
-from kubefolio.pipeline.reading.last_data import keep_last_data
-from kubefolio.pipeline.reading.snapshots import open_snapshot, parse_snapshot
-from kubefolio.pipeline.recording.collected_history import skim_with_collected
-from kubefolio.pipeline.recording.history import read_example_history, skim_history
-from kubefolio.pipeline.recording.states import take_state
-from kubefolio.pipeline.stated.stated_applications import state_applications
-from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.privacy.aliases import KEY, explain_key
 from kubefolio.privacy.encryption import is_encrypted_with
 from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.rendering.components.unread import describe_unread
-from kubefolio.scaffold.record import name_snapshot
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.support.errors import LockedSnapshotError, SettingsError, SnapshotError, SourceError
+from kubefolio.support.programs import run
+from kubefolio.support.terminal import plain
+from kubefolio.support.versions import find_direction
 
 HEALTH = {
     "Healthy": "healthy",

@@ -11,7 +11,7 @@ import click
 
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.cli.terminal.packages import describe_missing, find_missing_here
-from kubefolio.core.errors import SettingsError
+from kubefolio.support.errors import SettingsError
 
 ENGINES = {"mkdocs": "MkDocs", "properdocs": "ProperDocs", "zensical": "Zensical"}
 END = date(2027, 5, 5)

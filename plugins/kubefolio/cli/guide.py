@@ -13,9 +13,9 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.serve import show_address
 from kubefolio.cli.terminal.output import Finding, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.files import find_asset
-from kubefolio.core.spelling import suggest
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.files import find_asset
+from kubefolio.support.spelling import suggest
 
 
 @click.command("guide")

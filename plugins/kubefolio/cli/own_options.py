@@ -13,13 +13,13 @@ import tomlkit
 import yaml
 
 from kubefolio.cli.options import CONFIG
+from kubefolio.cli.setup.writers.join import Edit
 from kubefolio.cli.terminal.finding import INDENT, Finding
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides
-from kubefolio.core.yaml_nodes import child, list_pairs
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.scaffold.join import Edit
+from kubefolio.support.yaml_nodes import child, list_pairs
 
 _USUAL_COLUMN = 6
 """Where the options of a plugin begin in MkDocs' manual."""

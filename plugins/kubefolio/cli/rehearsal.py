@@ -10,20 +10,20 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from kubefolio.authoring.macros import EITHER_WAY
+from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, parse_error, working
 from kubefolio.cli.terminal.packages import find_missing_here
+from kubefolio.collect.policy import STRICT, Policy
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
-from kubefolio.core.errors import KubefolioError
-from kubefolio.core.files import write_whole
 from kubefolio.facts.problems import failed_sources
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.own_pages.macros import EITHER_WAY
-from kubefolio.pipeline.own_pages.own_texts import read_own_words
-from kubefolio.pipeline.policy import STRICT, Policy
 from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.support.errors import KubefolioError
+from kubefolio.support.files import write_whole
 
 _LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named|Could not find installed pluglet")
 """How MkDocs, Python and mkdocs-macros say so."""

@@ -12,18 +12,18 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.terminal.output import Finding, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
 from kubefolio.cli.terminal.signals import stopping_once
+from kubefolio.collect.reading.without_waiting import BEING_READ, WAS_READ
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides
-from kubefolio.core.errors import SettingsError
-from kubefolio.pipeline.reading.without_waiting import BEING_READ, WAS_READ
-from kubefolio.scaffold.layout import find_values
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.errors import SettingsError
 
 
 @click.command("serve")

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import click
 
+from kubefolio.authoring.written import LEDGER, list_pages, read_claims, read_pages, read_written
 from kubefolio.claims import check_claims
 from kubefolio.claims.find import Found, find_numbers
 from kubefolio.claims.find_results import TypedRow, find_rows
@@ -18,10 +19,9 @@ from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_today, propose_rows
 from kubefolio.cli.terminal.output import Finding, count
 from kubefolio.config.load import load_settings
-from kubefolio.core.language import tr_known, use_language
-from kubefolio.core.terminal import plain
 from kubefolio.measures.part_and_total import list_names
-from kubefolio.pipeline.own_pages.written import LEDGER, list_pages, read_claims, read_pages, read_written
+from kubefolio.support.language import tr_known, use_language
+from kubefolio.support.terminal import plain
 
 _TAG = re.compile(r"<[a-zA-Z/][^>]*>")
 _AROUND = 50
@@ -89,7 +89,7 @@ def ask_about_proposals() -> list[Finding]:
     if not (accepted or results):
         return [Finding("skipped", "Nothing was changed")]
 
-    from kubefolio.scaffold.claims import plan_claims, plan_links  # noqa: PLC0415  # `check` starts faster without
+    from kubefolio.cli.claim_edits import plan_claims, plan_links  # noqa: PLC0415  # `check` starts faster without
 
     new = [claim for claim in claims.values() if claim not in site.claims.claims]
     edits = [plan_claims(CONFIG.parent / (site.settings.claims or LEDGER), new)] if new else []

@@ -14,7 +14,7 @@ Rules:
 - Get a site's settings from `load.load_settings`. `load.parse_settings` alone applies no overrides, translates no old
   options, and doesn't read `public.yml`.
 - With several clusters, call `settings.Settings.of_cluster` before you use a cluster's sources, snapshot or history.
-- A mistake raises `core.errors.SettingsError`. An unknown option is a mistake.
+- A mistake raises `support.errors.SettingsError`. An unknown option is a mistake.
 - A new option also needs a row in `guide/docs/reference/options.md`, and then `make schemas`.
 - If an option names a file to read, see that it's in `load.PATH_OPTIONS`, or a preview won't watch that file.
 - When an option changes, a preview reads the sources again, unless `pipeline/inputs.py` exempts that option.

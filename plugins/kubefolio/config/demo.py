@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from kubefolio.core.files import package_path
-from kubefolio.core.programs import run
+from kubefolio.support.files import package_path
+from kubefolio.support.programs import run
 
 DEMO_NAME = "Robin Example"
 _FILES = ("docs", "claims.yml", "measures.yml", "mkdocs.yml", "mkdocs.es.yml")

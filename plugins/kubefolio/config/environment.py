@@ -12,11 +12,11 @@ from pathlib import Path
 from typing import Any
 
 from kubefolio.config.overrides import OVERRIDES, Overrides
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.dump_files import is_dump
 from kubefolio.sources.kubernetes.kubeconfig import list_context_names
+from kubefolio.support.errors import SettingsError
 
 SHORT_FORM = {"kubernetes": "context", "gitops": "url", "prometheus": "url"}
 """The option that a plain string sets: `kubernetes: homelab` means `kubernetes: {context: homelab}`."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import yaml
 
-from kubefolio.core.frozen import frozen
+from kubefolio.support.frozen import frozen
 
 NAME_TAG = "tag:yaml.org,2002:python/name:"
 CALL_TAG = "tag:yaml.org,2002:python/object/apply:"

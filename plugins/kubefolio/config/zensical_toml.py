@@ -10,8 +10,8 @@ from typing import Any
 
 import yaml
 
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.text import read_text
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.text import read_text
 
 ZENSICAL_FILE = "zensical.toml"
 

@@ -10,16 +10,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 
-from kubefolio.core.cache import Results, keep_results
-from kubefolio.core.files import read_if_there
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, use_language
 from kubefolio.engines.page_content import find_content, remove_added_title
 from kubefolio.engines.to_markdown import convert_for_grep, convert_page
 from kubefolio.facts.factset import observation_times
 from kubefolio.pipeline.content import Content
 from kubefolio.rendering.components.notice import render_times
 from kubefolio.rendering.portfolio.seo import LLMS
+from kubefolio.support.cache import Results, keep_results
+from kubefolio.support.files import read_if_there
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, use_language
 
 _FULL_TEXT = "llms-full.txt"
 _ENCRYPTING = re.compile(r"(?<![a-z])(?<!lets[-_])encrypt")

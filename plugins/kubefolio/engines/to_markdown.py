@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 
-from kubefolio.core.cache import Results
+from kubefolio.support.cache import Results
 
 _NEEDS_PARSER = re.compile(r'kf-prose|<pre\b|<ol class="kf-deps')
 """A note, a README, a block of code, or the steps of a rebuild."""

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from kubefolio.core.files import package_path
+from kubefolio.support.files import package_path
 
 UNUSED = "not used by kubefolio's pages. Remove it, or set 'look: false' to keep Material's"
 _SUPPORTED = {"content.action.edit", "content.code.copy", "search.highlight"}

@@ -7,11 +7,11 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import KUBERNETES, FactSet, cluster_of, readings
 from kubefolio.facts.named_kinds import lose_kinds
 from kubefolio.facts.past.history import NO_HISTORY, History, State
+from kubefolio.support.frozen import frozen
 
 
 @frozen

@@ -15,10 +15,10 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Cause, Missing, NotReadError, Partial, Reading, SkippedObject, note_origins
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
+from kubefolio.support.language import mark
 
 T = TypeVar("T")
 

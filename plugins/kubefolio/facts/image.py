@@ -4,8 +4,8 @@ import re
 from functools import cached_property, lru_cache
 from itertools import filterfalse
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.urls import split_git_url
+from kubefolio.support.frozen import frozen
 
 _MANY = 16_384
 """Images to remember. A build goes through all in turn, so a cache that's too small never has one."""

@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point, QueryResult, Series
 from kubefolio.facts.workloads import Pod
+from kubefolio.support.arithmetic import exact_sum
 
 OF_NODES = "node."
 OF_PODS = "pod."

@@ -7,9 +7,9 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.core.files import package_path
 from kubefolio.facts.editions import Public
 from kubefolio.facts.image import parse_image
+from kubefolio.support.files import package_path
 
 TABLE = package_path("assets/software.tsv")
 ONLY_DEFINITIONS = "custom-resource-definitions"

@@ -7,10 +7,10 @@ from typing import Literal
 import msgspec
 from msgspec.structs import astuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.editions import Public
 from kubefolio.facts.exposure import Backend
+from kubefolio.support.arithmetic import exact_sum
 
 TRAFFIC = "traffic"
 """The ID of the query result that has the traffic."""

@@ -10,9 +10,9 @@ from typing import Literal
 import msgspec
 from msgspec.structs import replace
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import NOT_RECORDED, Missing, Untrusted
 from kubefolio.facts.editions import AliasedHost, Private, Public
+from kubefolio.support.arithmetic import exact_sum
 
 HOUR_MIN = 60
 DAY_MIN = 1440

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Untrusted
+from kubefolio.support.go_yaml import Plain
 
 Body = dict[str, Plain]
 MAX_TEXT = 2_000

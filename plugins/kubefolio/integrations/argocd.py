@@ -13,7 +13,6 @@ from itertools import chain
 
 import msgspec
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.delivery import (
     IN_CLUSTER,
@@ -38,6 +37,7 @@ from kubefolio.integrations.shared.common import ConditionWire, Kind, OwnerRefer
 from kubefolio.integrations.shared.decode import Text, Wire, constant, convert
 from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.integrations.shared.running import Delivery, HealthState
+from kubefolio.support.language import mark
 
 AUTOMATED = "spec.syncPolicy.automated"
 ARGO = "argoproj.io/v1alpha1"

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet
@@ -24,6 +23,7 @@ from kubefolio.integrations.shared.decode import convert
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.running import PodOwner
 from kubefolio.integrations.shared.schedules import Schedule
+from kubefolio.support.language import mark
 
 CNPG = "postgresql.cnpg.io/v1"
 _UPDATING = frozenset(

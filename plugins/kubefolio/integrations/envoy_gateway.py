@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from ipaddress import IPv4Network, IPv6Network, collapse_addresses, ip_network
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Clients
 from kubefolio.facts.factset import FactSet, once
@@ -20,6 +19,7 @@ from kubefolio.integrations.shared.common import ConditionWire, Kind, SelectorWi
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.entrances import Attachment, Guard
 from kubefolio.integrations.shared.routes import BASIC_AUTH, NAMESPACE, NamedWire, name_external_auth, read_status
+from kubefolio.support.arithmetic import exact_sum
 
 _Network = IPv4Network | IPv6Network
 _HTTP_KINDS = ("HTTPRoute", "GRPCRoute")

@@ -5,7 +5,6 @@ from collections.abc import Iterator
 
 import msgspec
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -16,6 +15,7 @@ from kubefolio.integrations.shared.charts import KnownChart
 from kubefolio.integrations.shared.common import Kind, condition, reference
 from kubefolio.integrations.shared.decode import constant, convert
 from kubefolio.integrations.shared.safeguards import Safeguard
+from kubefolio.support.go_yaml import Plain
 
 _VERSIONS = "external-secrets.io/v1 external-secrets.io/v1beta1"
 _PROVIDER = "spec.provider"

@@ -7,7 +7,6 @@ from datetime import datetime
 import msgspec
 from msgspec.structs import replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.delivery import (
     IN_CLUSTER,
@@ -30,6 +29,7 @@ from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constan
 from kubefolio.integrations.shared.routes import NamedWire
 from kubefolio.integrations.shared.running import Delivery, HealthState
 from kubefolio.integrations.shared.safeguards import Safeguard
+from kubefolio.support.language import mark
 
 INVENTORY_SEPARATORS = 3
 _SOURCES = "source.toolkit.fluxcd.io"

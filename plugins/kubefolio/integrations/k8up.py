@@ -6,7 +6,6 @@ from datetime import timedelta
 
 import msgspec
 
-from kubefolio.core.language import mark
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticSchedule, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -21,6 +20,7 @@ from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import add_logins, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
 from kubefolio.integrations.shared.schedules import Schedule, keep_counts
+from kubefolio.support.language import mark
 
 MOUNTS = "/data/"
 """A backup job mounts each claim below this, by its name."""

@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredBackup, Destination, SnapshotPolicy, SnapshotSchedule, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -20,6 +19,7 @@ from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, read_store
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
 from kubefolio.integrations.shared.schedules import Schedule, are_all_paused, keep_counts, select_crons
+from kubefolio.support.language import mark
 
 GROUP = "kopiur.home-operations.com"
 UNRESOLVED = Missing("kopiur doesn't say which volumes its selector found", "not-reported")

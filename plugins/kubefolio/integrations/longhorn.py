@@ -8,8 +8,6 @@ from contextlib import suppress
 import msgspec
 from yaml import YAMLError
 
-from kubefolio.core import bounded_yaml
-from kubefolio.core.language import mark
 from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED
@@ -47,6 +45,8 @@ from kubefolio.integrations.shared.destinations import (
 )
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
 from kubefolio.integrations.shared.schedules import Schedule, keep_for
+from kubefolio.support import bounded_yaml
+from kubefolio.support.language import mark
 
 LONGHORN = "longhorn.io/v1beta2"
 DEFAULT_GROUP = "default"

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
-from kubefolio.core.language import Message, mark
 from kubefolio.facts.backups import DeclaredBackup
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -13,6 +12,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.evidence import BackupDoubt, Manifest
+from kubefolio.support.language import Message, mark
 
 CLUSTER_WIDE = {
     "CloudCasa": "catalogicsoftware|amds-kagent",

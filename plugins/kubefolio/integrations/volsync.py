@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
-from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredBackup, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Retention
@@ -18,6 +17,7 @@ from kubefolio.integrations.shared.decode import Text, convert
 from kubefolio.integrations.shared.destinations import add_logins, mask_credentials
 from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
 from kubefolio.integrations.shared.schedules import Schedule
+from kubefolio.support.language import mark
 
 _RETENTION = {"last": str, "within": str} | dict.fromkeys(("hourly", "daily", "weekly", "monthly", "yearly"), int)
 """The rules of restic, with their types."""

@@ -4,8 +4,6 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import TypeVar
 
-from kubefolio.core.language import Message, mark
-from kubefolio.core.spelling import suggest
 from kubefolio.facts.base import Missing, NotReadError, Origin, Origins, attempt, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import pick
@@ -17,6 +15,8 @@ from kubefolio.measures.named_kinds import explain_unknown_count
 from kubefolio.model.applications import Application
 from kubefolio.model.lookup import index_listed, spell_out
 from kubefolio.model.verdict import NotKnown
+from kubefolio.support.language import Message, mark
+from kubefolio.support.spelling import suggest
 
 _Default = TypeVar("_Default")
 

@@ -6,9 +6,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import field, replace
 from functools import cached_property, partial
 
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
@@ -36,6 +33,9 @@ from kubefolio.measures.base import Measure, Unit
 from kubefolio.measures.exporters import EXPORTERS
 from kubefolio.measures.on_demand import OnDemand
 from kubefolio.measures.standard.score import SCORER, Scorer
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark
 
 
 @frozen

@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from operator import attrgetter
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.cluster import Node, PodUsage
 from kubefolio.facts.factset import FactSet
@@ -18,6 +17,7 @@ from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
 from kubefolio.model.system_namespaces import name_of_system_namespace
+from kubefolio.support.arithmetic import exact_sum
 
 FINISHED = frozenset({"Succeeded", "Failed"})
 """These pods don't use resources any more."""

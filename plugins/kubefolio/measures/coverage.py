@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import timedelta
 from math import ceil, floor
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.measures.base import DAY_MIN, Measurement, Windowed, describe_minutes
+from kubefolio.support.language import tr, trn
 
 COVERED = 0.99
 """Part of a window that needs data; restarts of a metrics server leave gaps."""

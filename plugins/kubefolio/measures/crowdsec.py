@@ -15,7 +15,6 @@ from functools import partial
 from itertools import pairwise
 from math import inf
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
@@ -24,6 +23,7 @@ from kubefolio.facts.metrics import NO_SERIES, Query
 from kubefolio.measures.base import Bounds, Measure, Value, Windowed
 from kubefolio.measures.promql import BY_ID, known_answer, measure_query
 from kubefolio.measures.queries import BLOCKS
+from kubefolio.support.language import tr, trn
 
 _DAYS = 7
 _HOUR = timedelta(hours=1)

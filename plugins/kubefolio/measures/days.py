@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from math import floor, inf, isfinite
 
-from kubefolio.core.owner_file import read_duration
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range, span_value
 from kubefolio.facts.past.history import State, Values
 from kubefolio.measures.base import Bounds, Measurement
 from kubefolio.measures.coverage import COVERED, find_least
+from kubefolio.support.owner_file import read_duration
 
 
 def find_range(taken: Measurement) -> DayRange:

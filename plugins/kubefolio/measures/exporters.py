@@ -6,13 +6,13 @@ from fnmatch import fnmatchcase
 import msgspec
 import yaml
 
-from kubefolio.core.files import package_path
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import NO_SERIES, Query
+from kubefolio.support.files import package_path
+from kubefolio.support.language import Message
 
 
 class Exporter(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

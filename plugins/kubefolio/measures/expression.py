@@ -18,13 +18,13 @@ from jmespath.functions import Functions, signature
 from jmespath.parser import Parser
 from jmespath.visitor import Options, TreeInterpreter
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, NotReadError, Origin, Reading, collect_origins, need
 from kubefolio.facts.factset import FactSet, once, readings
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import Unit, Value, share
 from kubefolio.measures.cluster import distinct
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import Message
 
 Evaluate = Callable[[FactSet], Any]
 

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.model.failure.losses import Loss, forecast_failures
+from kubefolio.support.language import tr
 
 NO_ZONES = Missing("the nodes aren't in several zones", "absent")
 

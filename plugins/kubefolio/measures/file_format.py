@@ -4,8 +4,8 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.core.spelling import read_duration
 from kubefolio.facts.metrics import Query
+from kubefolio.support.spelling import read_duration
 
 
 class OwnerChart(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

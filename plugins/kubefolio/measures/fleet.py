@@ -5,8 +5,6 @@ from dataclasses import replace
 from functools import partial
 from math import isfinite
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import Message, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import NO_CLUSTER
 from kubefolio.facts.measure_name import parse_measure_name
@@ -15,6 +13,8 @@ from kubefolio.measures.applications import Measurements
 from kubefolio.measures.base import Bounds, Measurement, format_value
 from kubefolio.measures.days import find_range
 from kubefolio.measures.named_kinds import find_counted_kind
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import Message, tr
 
 SUMS = tuple(measure.id for measure in MEASURES if measure.adds_up)
 

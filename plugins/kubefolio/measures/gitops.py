@@ -4,7 +4,6 @@ from collections.abc import Callable
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError, Partial, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import known_gitops_applications
@@ -21,6 +20,7 @@ from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.verdict import NotKnown, Verdict
+from kubefolio.support.language import tr
 
 RULE = (
     "Deployments, StatefulSets, DaemonSets, Rollouts, CronJobs and Jobs, without those that an operator or another "

@@ -6,13 +6,13 @@ Only private facts list them. On the public site they're like the measures of on
 from collections.abc import Collection
 from functools import partial
 
-from kubefolio.core.language import Message, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import is_full_name
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.measures.base import Bounds, Measure, Measurement, Value, Windowed
+from kubefolio.support.language import Message, trn
 
 _PREFIX = "kinds."
 _NOT_SAVED = Missing("the snapshot was saved without this count", "not-recorded")

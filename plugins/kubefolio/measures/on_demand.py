@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from kubefolio.core.language import current_language, use_language
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures.applications import VERSION, narrow
 from kubefolio.measures.base import Measure, Measurement, take
 from kubefolio.measures.named_kinds import build_measures
+from kubefolio.support.language import current_language, use_language
 
 
 class OnDemand(Mapping[str, Measurement]):

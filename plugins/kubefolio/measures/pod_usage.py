@@ -3,7 +3,6 @@
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -17,6 +16,7 @@ from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import CurrentUsage, PodMeter, prefer_complete
 from kubefolio.model.usage.restarts import Restarts, count_week
 from kubefolio.model.usage.workloads import WorkloadMeter, group_series, index_owners, sum_workloads
+from kubefolio.support.arithmetic import exact_sum
 
 
 def build_pod_meter(facts: FactSet, catalogue: Catalogue) -> PodMeter | None:

@@ -9,13 +9,13 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
-from kubefolio.core.language import Message, mark, tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query, digest_of
 from kubefolio.measures.availability import SLACK_MIN
 from kubefolio.measures.base import DAY_MIN, Currency, Measure, Windowed, describe_minutes
 from kubefolio.measures.coverage import qualify_value
 from kubefolio.measures.promql import latest, measure_query
+from kubefolio.support.language import Message, mark, tr
 
 DAYS = 30
 

@@ -15,7 +15,6 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, Partial, Reading, attempt, need, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.backup_history import (
@@ -38,6 +37,7 @@ from kubefolio.model.data.backup_gaps import Gap, Timeline, find_timeline
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.restores import recall_restores, record_restores
 from kubefolio.model.lookup import index_listed, spell_alone
+from kubefolio.support.language import tr
 
 _MINUTE = timedelta(minutes=1)
 _WINDOW = timedelta(days=DAYS)

@@ -7,7 +7,6 @@ from math import inf
 
 import msgspec
 
-from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -21,6 +20,7 @@ from kubefolio.measures.file_format import OwnerMeasure, build_query
 from kubefolio.measures.promql import known_answer, latest
 from kubefolio.model.security.mesh import Meshes
 from kubefolio.model.security.pod_groups import list_all_pod_groups
+from kubefolio.support.language import mark, tr, trn
 
 _NOTHING_HAPPENED = Missing("nothing was counted in its window", "not-reported")
 _NO_MESH = Missing("no workload is in a service mesh", "absent")

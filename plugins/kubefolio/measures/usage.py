@@ -6,7 +6,6 @@ from datetime import datetime
 from functools import partial
 from math import fsum
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -15,6 +14,7 @@ from kubefolio.facts.migrations.queries import WITHOUT_NODE_TOTALS
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
 from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
+from kubefolio.support.language import tr
 
 _CAPACITIES = {"cpu": "cpu_cores", "memory": "memory_bytes"}
 

@@ -2,8 +2,8 @@
 
 from itertools import chain
 
-from kubefolio.core.frozen import frozen
 from kubefolio.model.applications import Application
+from kubefolio.support.frozen import frozen
 
 
 @frozen

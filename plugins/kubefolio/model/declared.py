@@ -7,13 +7,13 @@ from itertools import chain
 
 from msgspec.structs import replace
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark
 from kubefolio.facts.base import NOT_RECORDED, Missing, NotReadError, Partial, Untrusted, need, note_origins
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import APPLICATION_FIELDS, seen
 from kubefolio.facts.repository import ApplicationHistory, DeclaredApplication, UndeployedFolder, Unread
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark
 
 PARTLY_READ = Missing(mark("a part of the repository wasn't read"), "undecidable")
 

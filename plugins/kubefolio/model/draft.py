@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.grouping.members import Bond
@@ -14,6 +13,7 @@ from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.running import PodOwner
 from kubefolio.model.declared import Declared
+from kubefolio.support.frozen import frozen
 
 Deployer = Literal["Argo CD", "Flux", "Helm", ""]
 ENGINES: Mapping[str, Deployer] = {"argocd": "Argo CD", "flux": "Flux", "none": ""}

@@ -1,6 +1,6 @@
 """The layers of a platform, and the software that each one has."""
 
-from kubefolio.core.language import mark
+from kubefolio.support.language import mark
 
 TUNNEL = mark("Tunnel")
 GATEWAY = mark("Gateway")

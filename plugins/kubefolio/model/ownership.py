@@ -9,7 +9,6 @@ Workloads from the owner's files in k3s' `manifests` folder are unmanaged, and n
 from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import partial
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, once
@@ -19,6 +18,7 @@ from kubefolio.integrations import INTEGRATIONS, KINDS
 from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.integrations.shared.running import Delivery
 from kubefolio.model.makers import Maker, judge_maker
+from kubefolio.support.frozen import frozen
 
 Key = tuple[str, str, str]
 """Kind, namespace and name of an object."""

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.model.cni import NetworkPlugin
+from kubefolio.support.frozen import frozen
 
 SYSTEMS = {
     "Talos Linux": r"Talos \(v?(?P<version>[^)]+)\)",

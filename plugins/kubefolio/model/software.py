@@ -7,7 +7,6 @@ from itertools import accumulate
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import current_language
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import flatten, list_origins, parse_image
 from kubefolio.facts.kinship import (
@@ -23,6 +22,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import Software, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
+from kubefolio.support.language import current_language
 
 __all__ = [
     "GENERAL",

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
@@ -15,6 +13,8 @@ from kubefolio.model.applications import list_with_apart
 from kubefolio.model.platform import platform
 from kubefolio.model.software import reword, software_catalogue
 from kubefolio.model.version import SUITES
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known
 
 GROUPS: Mapping[Group, str] = {
     "people": mark("What people use"),

@@ -11,8 +11,6 @@ from zlib import crc32
 
 from msgspec.structs import replace
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -25,6 +23,8 @@ from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.software import our_software
 from kubefolio.model.unlisted import find_publisher
 from kubefolio.model.version import EXACT
+from kubefolio.support.frozen import frozen
+from kubefolio.support.versions import shorten_version
 
 _UNREAD_FILES = ("broken", "limit")
 _OF_AN_OPERATOR = "-instance"

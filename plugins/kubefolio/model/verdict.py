@@ -5,9 +5,9 @@ A negative verdict, such as "no backup", needs every relevant object to be read:
 
 from typing import Generic, TypeAlias, TypeVar
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.integrations.shared.evidence import Reference
+from kubefolio.support.frozen import frozen
 
 T_co = TypeVar("T_co", covariant=True)
 

@@ -4,8 +4,6 @@ import posixpath
 import re
 from collections.abc import Sequence
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Untrusted, need
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.image import is_image_of, list_origins, parse_image
@@ -27,6 +25,8 @@ from kubefolio.model.images import list_side_images
 from kubefolio.model.ownership import identify
 from kubefolio.model.software import MIN_LETTERS, SoftwareCatalogue, our_software, plain
 from kubefolio.model.verdict import NotKnown, Shown
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark
 
 CHART = re.compile(r"(.+?)-(v?\d+\.\d.*)")
 COMMIT = re.compile(r"(?:[a-z]+-)?(?=[0-9]*[a-f])[0-9a-f]{7,64}")

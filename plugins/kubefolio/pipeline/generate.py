@@ -7,11 +7,11 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from kubefolio.claims import NO_CLAIMS, Ledger
-from kubefolio.core.language import use_language
 from kubefolio.facts.fleet import Fleet
 from kubefolio.measures import CATALOGUE, Catalogue, Measurement, measure_all
 from kubefolio.measures.fleet import Taken, measure_fleet
 from kubefolio.rendering.components.labels import Labels
+from kubefolio.support.language import use_language
 
 if TYPE_CHECKING:
     from kubefolio.rendering.components.notice import Site

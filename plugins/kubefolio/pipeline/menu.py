@@ -8,14 +8,14 @@ from typing import Any
 
 from pathspec import GitIgnoreSpec
 
+from kubefolio.authoring.menus import add_to_menu, has_menu_plugin, walk_nav
 from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.core.language import tr, use_language
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.own_pages.menus import add_to_menu, has_menu_plugin, walk_nav
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages import MENU
 from kubefolio.rendering.pages.base import Document, File
+from kubefolio.support.language import tr, use_language
 
 
 def name_section(language: str, other_titles: Iterable[str]) -> str:

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+from kubefolio.collect.callbacks import Uncounted
+from kubefolio.collect.policy import STRICT
+from kubefolio.collect.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
-from kubefolio.pipeline.callbacks import Uncounted
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.policy import STRICT
-from kubefolio.pipeline.publish.record import BuildRecord
-from kubefolio.pipeline.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.privacy.audit import withhold_audit
+from kubefolio.publish.record import BuildRecord
 
 
 def sum_up(content: Content) -> BuildRecord:

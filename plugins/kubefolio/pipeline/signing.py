@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from kubefolio.pipeline.edition import Edition
+from kubefolio.collect.edition import Edition
 from kubefolio.privacy.gate import SIGNATURE
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import File

@@ -11,29 +11,23 @@ from pathlib import Path
 import msgspec
 import yaml
 
+from kubefolio.authoring.application_measures import record_mentioned
+from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.authoring.own_texts import find_published_folders
+from kubefolio.authoring.stories import OwnPages
+from kubefolio.authoring.written import read_ledger
 from kubefolio.claims import Ledger, Place
+from kubefolio.collect.edition import Edition, choose_cluster
+from kubefolio.collect.reading.fallback import refuse_tracked
+from kubefolio.collect.recording.history import locate_private
 from kubefolio.config.mkdocs_yml import find_options, read_config
 from kubefolio.config.settings import Settings, choose_texts
-from kubefolio.core.files import read_if_there
-from kubefolio.core.frozen import frozen
-from kubefolio.core.git_ignore import ignore_leftovers
-from kubefolio.core.language import ENGLISH, use_language
-from kubefolio.core.owner_file import read_duration
-from kubefolio.core.yaml_nodes import child, line_of
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.kind_names import list_full_names
 from kubefolio.facts.snapshot import PRIVATE_FILE
 from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
 from kubefolio.measures.base import Measurement
 from kubefolio.measures.fleet import measure_fleet
-from kubefolio.pipeline.edition import Edition, choose_cluster
-from kubefolio.pipeline.own_pages.application_measures import record_mentioned
-from kubefolio.pipeline.own_pages.application_names import ApplicationNames
-from kubefolio.pipeline.own_pages.own_texts import find_published_folders
-from kubefolio.pipeline.own_pages.stories import OwnPages
-from kubefolio.pipeline.own_pages.written import read_ledger
-from kubefolio.pipeline.reading.fallback import refuse_tracked
-from kubefolio.pipeline.recording.history import locate_private
 from kubefolio.privacy.aliases import refuse_published
 from kubefolio.privacy.gate import Exempt
 from kubefolio.privacy.hosts import Publisher
@@ -50,6 +44,12 @@ from kubefolio.rendering.portfolio.profile import (
     parse_profile,
     read_objectives,
 )
+from kubefolio.support.files import read_if_there
+from kubefolio.support.frozen import frozen
+from kubefolio.support.git_ignore import ignore_leftovers
+from kubefolio.support.language import ENGLISH, use_language
+from kubefolio.support.owner_file import read_duration
+from kubefolio.support.yaml_nodes import child, line_of
 
 
 @frozen

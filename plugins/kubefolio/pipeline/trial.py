@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from kubefolio.authoring.content_security import show_to_scan
+from kubefolio.collect.policy import Policy
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.content_security import show_to_scan
-from kubefolio.pipeline.policy import Policy
 from kubefolio.pipeline.rules import Problem
 from kubefolio.privacy.findings import Leak
 

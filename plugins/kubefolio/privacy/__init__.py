@@ -20,7 +20,7 @@ Rules:
 - If two clusters differ only in something private, their public sites must be the same, apart from the totals that
   the threat model names. Add a new kind of private data to `tests/privacy/twins/differences.py`, which checks that.
 - The gate only finds text. It can't notice a private version, count or order, so take those out of the facts.
-- Get a redactor from `pipeline.edition.make_redactor`, with the facts of all clusters, so that it knows every name.
+- Get a redactor from `collect.edition.make_redactor`, with the facts of all clusters, so that it knows every name.
 - What needs real names or addresses must be worked out before they're replaced. `redact.Redactor.redact` does that.
 - Ask `names.Names` whether a name is public, and don't match the lists of `public.yml` yourself.
 - Never change the forms in `naming/keys.py`: aliases are their hashes, and are in URLs and in histories.

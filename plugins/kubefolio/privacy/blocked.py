@@ -13,9 +13,9 @@ from functools import lru_cache
 from html.parser import HTMLParser
 from pathlib import Path
 
-from kubefolio.core.mermaid import has_diagram
 from kubefolio.privacy.decoding import list_files
 from kubefolio.privacy.scripts import DIRECTIVES, INLINE, Sources
+from kubefolio.support.mermaid import has_diagram
 
 _Load = tuple[str, str]
 """A directive of the policy, and a URL or a keyword."""

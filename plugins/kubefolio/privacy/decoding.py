@@ -24,7 +24,7 @@ from typing import BinaryIO
 
 import brotli
 
-from kubefolio.core.frozen import frozen
+from kubefolio.support.frozen import frozen
 
 # --- files
 

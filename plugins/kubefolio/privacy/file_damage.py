@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import codecs
 
-from kubefolio.core.errors import SnapshotError
+from kubefolio.support.errors import SnapshotError
 
 TO_RESTORE = "Restore it from Git, or replace it: kubefolio snapshot --accept-loss"
 _FIRST_LINE = b"age-encryption.org/v1\n"

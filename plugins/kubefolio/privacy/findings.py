@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from kubefolio.core.terminal import plain
+from kubefolio.support.terminal import plain
 
 CREDENTIALS = ("token", "password")
 """Kinds that are only accepted one by one."""

@@ -5,9 +5,9 @@ from functools import cached_property
 
 import msgspec
 
-from kubefolio.core.files import package_path
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import Decisions
+from kubefolio.support.files import package_path
 
 ASSETS = package_path("assets")
 

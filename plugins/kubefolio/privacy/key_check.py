@@ -3,12 +3,12 @@
 from collections.abc import Callable, Collection, Mapping
 from functools import partial
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, AliasSettings, explain_key, has_fingerprint
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.names import Names, as_listed, key_of
+from kubefolio.support.errors import SettingsError
 
 
 def check_key(

@@ -14,7 +14,7 @@ from itertools import permutations
 from pathlib import Path
 from typing import NamedTuple
 
-from kubefolio.core.text import decode
+from kubefolio.support.text import decode
 
 KEY_DIGITS = 64
 """How many hex digits a key has that kubefolio creates."""

@@ -11,7 +11,6 @@ from itertools import starmap
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Origin
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet, without_named_kinds
@@ -26,6 +25,7 @@ from kubefolio.privacy.hosts import LISTS, SHARED_SUFFIX, Publisher, image_host,
 from kubefolio.privacy.matcher import Matcher, build_matcher
 from kubefolio.privacy.patterns import is_private_address
 from kubefolio.privacy.transform import Step
+from kubefolio.support.frozen import frozen
 
 ORDER: tuple[Kind, ...] = ("address", "node", "registry", "git", "host", "domain")
 """If a value has several kinds, the first one counts."""

@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from kubefolio.core.errors import SettingsError
+from kubefolio.support.errors import SettingsError
 
 
 def refuse_links_out(docs: Path, site_folder: Path) -> None:

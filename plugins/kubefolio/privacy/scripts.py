@@ -13,8 +13,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import NamedTuple
 
-from kubefolio.core.mermaid import has_diagram
 from kubefolio.privacy.decoding import list_pages
+from kubefolio.support.mermaid import has_diagram
 
 DOCUMENTS = (".html", ".htm", ".xhtml", ".svg")
 """Files that can contain scripts."""

@@ -8,10 +8,10 @@ from pathlib import Path
 
 from babel.dates import get_day_names, get_month_names
 
-from kubefolio.core.files import list_package_files, package_path
-from kubefolio.core.language import list_languages
 from kubefolio.model.software import our_software, plain, read_rows
 from kubefolio.privacy.known import KnownIndex, KnownValue
+from kubefolio.support.files import list_package_files, package_path
+from kubefolio.support.language import list_languages
 
 _THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""

@@ -9,9 +9,9 @@ from typing import Annotated, Any, Literal, NewType, TypeVar, Union, get_args, g
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.editions import Mark
+from kubefolio.support.frozen import frozen
 
 M = TypeVar("M")
 

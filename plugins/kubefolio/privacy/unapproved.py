@@ -9,13 +9,13 @@ from collections.abc import Collection, Iterable, Iterator
 from functools import cache
 from itertools import chain
 
-from kubefolio.core.cache import keep_results
-from kubefolio.core.files import package_path
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
 from kubefolio.privacy.shipped import is_on_our_pages, read_our_text, read_our_texts
+from kubefolio.support.cache import keep_results
+from kubefolio.support.files import package_path
 
 _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:io|com|org|dev|sh|net|app))")
 _SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))

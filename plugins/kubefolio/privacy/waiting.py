@@ -10,12 +10,12 @@ account for still wait.
 from collections.abc import Collection, Iterator
 from fnmatch import fnmatchcase
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.names import Names, name_image, name_repository
 from kubefolio.privacy.review import select_asked
+from kubefolio.support.frozen import frozen
 
 _UNREAD = "a source can't be read"
 _ONLY_ALIASES = "the snapshot only has aliases"

@@ -22,7 +22,7 @@ Rules:
 - Templates encode all that they print, unless it's `Markup`. Build markup with `components.encode.fill`, never by
   formatting text from outside into a string. `pages/templating.py` says what becomes of white space.
 - Pass software to `model.software.reword` before you show it, because its description may name a hidden application.
-- Put every sentence through `core.language.tr`.
+- Put every sentence through `support.language.tr`.
 - The same input must give the same bytes, so take the time from the `Site` or the facts, and not from the clock.
 - To add a page, export a `SPEC` from its folder, and name the folder in `components.links.PageName`. The `SPEC` needs
   `list_addresses` unless it always has exactly one page.

@@ -12,10 +12,10 @@ from functools import lru_cache
 from hashlib import sha256
 from pathlib import Path
 
-from kubefolio.core.files import package_path
 from kubefolio.rendering.components.icons import icon_rules
 from kubefolio.rendering.pages import list_stylesheets
 from kubefolio.rendering.pages.base import File
+from kubefolio.support.files import package_path
 
 STYLESHEET = "assets/kubefolio.css"
 SCRIPT = "assets/kubefolio.js"

@@ -25,9 +25,6 @@ from markupsafe import Markup
 
 from kubefolio.claims import Verdict
 from kubefolio.claims.check import describe_other_numbers, find_other_numbers
-from kubefolio.core.errors import PageError
-from kubefolio.core.language import use_language
-from kubefolio.core.owner_file import suggest
 from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
 from kubefolio.measures.named_kinds import describe_unsaved_count
@@ -46,6 +43,9 @@ from kubefolio.rendering.published_todos import find_published_todos
 from kubefolio.rendering.repeated_dates import drop_repeated_dates, drop_repeated_source
 from kubefolio.rendering.results import Results
 from kubefolio.rendering.typed_blocks import TypedBlocks
+from kubefolio.support.errors import PageError
+from kubefolio.support.language import use_language
+from kubefolio.support.owner_file import suggest
 
 T = TypeVar("T")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from kubefolio.core.frozen import frozen
+from kubefolio.support.frozen import frozen
 
 CODE_TAGS = ("pre", "code", "kbd", "samp")
 """Elements whose text is an example."""

@@ -7,9 +7,9 @@ from html import unescape
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.masking import mask, unmask
+from kubefolio.support.language import tr
 
 SLOT = "<!-- own words -->"
 """Their place in the template of a page."""

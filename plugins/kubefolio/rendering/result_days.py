@@ -15,8 +15,6 @@ from kubefolio.claims import Verdict
 from kubefolio.claims.check import decide, list_targets
 from kubefolio.claims.expectation import Answer, build_test, parse_terms
 from kubefolio.claims.ledger import Claim
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.day_ranges import DayRange, has_ranges, recall_range
@@ -26,6 +24,8 @@ from kubefolio.measures.days import find_range
 from kubefolio.measures.part_and_total import name_failures, split_total
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.sparkline import EDGE, HEIGHT
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, trn
 
 DAYS = 30
 _TODAY = DAYS - 1

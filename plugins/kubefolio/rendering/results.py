@@ -18,10 +18,6 @@ from kubefolio.claims.results import (
     read_target,
     strip_markup,
 )
-from kubefolio.core.errors import PageError
-from kubefolio.core.files import package_path
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_percent, localise, tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history import History
@@ -33,6 +29,10 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.verdict import evidence_of, state_of_verdict, word_verdict
 from kubefolio.rendering.result_days import Days, read_days
 from kubefolio.rendering.templates import environment
+from kubefolio.support.errors import PageError
+from kubefolio.support.files import package_path
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_percent, localise, tr, tr_known
 
 _TABLE = re.compile(r"<table\b[^>]*>(?:(?!<table\b).)*?</table>", re.DOTALL)
 _ROW = re.compile(r"<tr\b[^>]*>(.*?)</tr>", re.DOTALL)

@@ -13,14 +13,14 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from jinja2.bccache import Bucket, BytecodeCache
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from kubefolio.core.cache import read_cached, write_cached
-from kubefolio.core.files import cache_folder
-from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import counted, finalize, format_aged, sentence
 from kubefolio.rendering.components.icons import icon_for
 from kubefolio.rendering.template_compiler import FILE, OPTIONS, JoinedLines, identify
+from kubefolio.support.cache import read_cached, write_cached
+from kubefolio.support.files import cache_folder
+from kubefolio.support.language import tr_known
 
 _SAFE_ATTRIBUTES: dict[tuple[type, str], bool] = {}
 

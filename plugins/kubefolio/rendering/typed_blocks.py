@@ -11,7 +11,7 @@ from jinja2.sandbox import SandboxedEnvironment
 from markdown import Markdown
 from markdown.treeprocessors import Treeprocessor
 
-from kubefolio.core.errors import PageError
+from kubefolio.support.errors import PageError
 
 _BLOCKS = re.compile(r"(\{\{\s*portfolio\([^{}]*\)\s*\}\}\s*)+")
 

@@ -1,7 +1,7 @@
 """Read a cluster or its dump, a GitOps repository, and Prometheus. Only facts leave this package.
 
 Read `kubernetes.read` first, and then `gitops.reader.read` or `prometheus.read`.
-`pipeline.reading.live.read_sources` calls all three, and joins their results into one `FactSet`.
+`collect.reading.live.read_sources` calls all three, and joins their results into one `FactSet`.
 
 The Git reader has four steps, and each only imports those before it: `gitops/files/`, `gitops/render/`,
 `gitops/follow/` and `gitops/describe/`. Guesses from the values of unrendered charts are in `gitops/describe/guesses/`.

@@ -7,8 +7,8 @@ from urllib.parse import SplitResult, unquote, urlsplit
 
 import urllib3
 
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.frozen import frozen
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.frozen import frozen
 
 
 @frozen

@@ -21,9 +21,9 @@ from urllib3.exceptions import HTTPError, MaxRetryError, NewConnectionError, Pro
 from urllib3.exceptions import TimeoutError as TimedOut
 from urllib3.util import create_urllib3_context, resolve_cert_reqs
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import Message
-from kubefolio.core.threads import end_if_stopped
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import Message
+from kubefolio.support.threads import end_if_stopped
 
 if TYPE_CHECKING:
     from _typeshed import WriteableBuffer

@@ -6,9 +6,9 @@ from typing import Annotated
 
 import msgspec
 
-from kubefolio.core.errors import SettingsError
-from kubefolio.core.text import TextError, decode
 from kubefolio.sources.http import Limits
+from kubefolio.support.errors import SettingsError
+from kubefolio.support.text import TextError, decode
 
 Seconds = Annotated[float, msgspec.Meta(gt=0, le=86_400)]
 Count = Annotated[int, msgspec.Meta(gt=0)]

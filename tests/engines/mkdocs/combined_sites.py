@@ -12,8 +12,8 @@ from pathlib import Path
 import yaml
 from bs4 import BeautifulSoup
 
-from kubefolio.core.files import package_path
-from kubefolio.core.mermaid import LIBRARY, read_mermaid
+from kubefolio.support.files import package_path
+from kubefolio.support.mermaid import LIBRARY, read_mermaid
 from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
 from tests.scenarios.small_example import SMALL, write_small_example

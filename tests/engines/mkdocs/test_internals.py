@@ -16,7 +16,7 @@ from mkdocs.structure.pages import Page
 
 from kubefolio.engines.mkdocs import internals
 from tests.engines.mkdocs.test_plugins import write_site
-from tests.pipeline.publish.test_loop import wait
+from tests.publish.test_loop import wait
 
 
 def load(folder, *plugins):

@@ -12,8 +12,8 @@ import pytest
 from mkdocs.exceptions import Abort
 
 from kubefolio.facts.snapshot import write_snapshot
+from tests.collect.test_fleet import named
 from tests.engines.mkdocs.test_plugins import build_site, failure_of, write_site
-from tests.pipeline.test_fleet import named
 from tests.privacy import public
 from tests.scenarios import scenario
 from tests.scenarios.small_example import SMALL, write_small_example

@@ -17,11 +17,11 @@ from mkdocs.exceptions import Abort
 from mkdocs.structure.files import get_files
 from mkdocs_macros.plugin import MacrosPlugin
 
+from kubefolio.collect.read import read_example
 from kubefolio.engines.mkdocs.plugin import KubefolioPlugin
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.read import read_example
 from tests.rendering.single_cluster import render
 from tests.scenarios.small_example import SMALL, write_small_example
 from tests.sources.gitops.conftest import write

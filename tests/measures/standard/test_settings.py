@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_all
 from kubefolio.measures.standard.rules import KNOWN, RULES, Finding
 from kubefolio.measures.standard.score import Scorecard, score_all
 from kubefolio.measures.standard.settings import Standard, load_standard
+from kubefolio.support.errors import SettingsError
 from tests.scenarios import scenario
 
 FACTS = scenario("healthy")

@@ -7,11 +7,11 @@ from itertools import chain
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.cli.deploy.writers.entrances import suggest_address
+from kubefolio.collect.read import read_example
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies import find_dependencies
-from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
-from kubefolio.scaffold.entrances import suggest_address
 from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, remote_release
 from tests.model.manifests import deployment
 from tests.model.programs import request

@@ -2,9 +2,9 @@
 
 from datetime import UTC, datetime
 
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.dependencies import find_dependencies
-from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from tests.yaml_text import dump_documents, dump_yaml
 

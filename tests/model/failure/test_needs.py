@@ -3,6 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
+from kubefolio.collect.stated.stated_dependencies import state_dependencies
 from kubefolio.facts.dependencies import StatedDependencies
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.network import DeclaredNetwork
@@ -12,7 +13,6 @@ from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.model.zones import state_exposure
-from kubefolio.pipeline.stated.stated_dependencies import state_dependencies
 from kubefolio.privacy.decisions import Choice
 from tests.model.failure.objects import app, cluster, coredns, node, part_of, served, stored_app
 from tests.model.failure.test_forecast import WITH_ETCD, measure

@@ -7,12 +7,12 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.base import Missing
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.dead_ends import is_cut_off
 from kubefolio.model.zones import locate, survey_of
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map import draw_map

@@ -3,12 +3,12 @@
 import pytest
 import yaml
 
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
-from kubefolio.pipeline.read import collect
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes import KubernetesSettings
 from tests.cli.ticking import tick

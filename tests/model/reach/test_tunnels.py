@@ -4,12 +4,12 @@ import pytest
 import yaml
 
 from kubefolio.cli.advice.exposure import examine_exposure
+from kubefolio.cli.setup.writers.starter import Answers, build_starter
 from kubefolio.config.load import load_settings, parse_settings
-from kubefolio.core.errors import SettingsError
 from kubefolio.model.applications import applications
 from kubefolio.model.verdict import Stated
 from kubefolio.model.zones import state_exposure
-from kubefolio.scaffold.starter import Answers, build_starter
+from kubefolio.support.errors import SettingsError
 from tests.cli.ticking import tick
 from tests.model.reach import (
     HOME,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from kubefolio.authoring.own_texts import open_own_files, read_prose
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.pipeline.own_pages.own_texts import open_own_files, read_prose
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.gate import search_site
 from kubefolio.privacy.known import KnownValue

@@ -9,14 +9,14 @@ import pytest
 import urllib3
 import yaml
 
+from kubefolio.collect.read import read_site
 from kubefolio.config.settings import Settings
-from kubefolio.pipeline.read import read_site
+from tests.cli.writers.own_site import follow_advice, write_own_site
 from tests.model.manifests import thing
 from tests.real.fresh.parties import TOKEN, Collector, Laptop, Runner, World, publish_extension
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.git import running_code_host
 from tests.real.test_init_deploy import HOST
-from tests.scaffold.own_site import follow_advice, write_own_site
 
 DAYS = 30
 NEW_NODE = "loft-optiplex-7"

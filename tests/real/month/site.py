@@ -14,14 +14,14 @@ import markdown
 import urllib3
 from bs4 import BeautifulSoup, Tag
 
+from kubefolio.authoring.application_measures import record_mentioned
 from kubefolio.claims import check_claims
 from kubefolio.claims.results import parse_results
+from kubefolio.collect.read import read_site
 from kubefolio.config.load import load_settings
 from kubefolio.facts.promql_text import add_matcher
 from kubefolio.measures import Catalogue, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
-from kubefolio.pipeline.own_pages.application_measures import record_mentioned
-from kubefolio.pipeline.read import read_site
 from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
 from tests.real.month.cluster import list_objects

@@ -8,12 +8,12 @@ import re
 import pytest
 from jinja2 import Environment, StrictUndefined, UndefinedError
 
-from kubefolio.core.errors import PageError
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.prose import Printed
 from kubefolio.rendering.markdown_extension import find
+from kubefolio.support.errors import PageError
 from tests.scenarios import SHARES_HOSTILE, scenario
 from tests.scenarios.hostile_strings import HOSTILE
 

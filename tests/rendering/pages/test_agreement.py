@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Reading
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from tests.model import reach
 from tests.model.failure.test_storage_and_operators import LONGHORN, NODES, app, operated, owned_by, stored_app

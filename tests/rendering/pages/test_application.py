@@ -10,10 +10,10 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.promql import BY_ID
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.view import build_pages

@@ -8,9 +8,9 @@ from dataclasses import replace
 import msgspec
 import pytest
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.pages.applications.view import build_pages
 from kubefolio.rendering.pages.base import World
 from tests.rendering.pages.rendered import pages, seen

@@ -11,15 +11,15 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from kubefolio.core.errors import SettingsError
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.badges.files import LABELS, build_files
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.measures.view import build_pages as measures
+from kubefolio.support.errors import SettingsError
 from tests.scenarios import BUILDERS, SHARES_HOSTILE, SITE, scenario
 
 pytestmark = SHARES_HOSTILE

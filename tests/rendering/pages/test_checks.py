@@ -15,6 +15,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio import api
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
@@ -24,7 +25,6 @@ from kubefolio.facts.storage import Restore
 from kubefolio.measures import load_catalogue
 from kubefolio.measures.promql import BY_ID
 from kubefolio.measures.standard.rules import RULES
-from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

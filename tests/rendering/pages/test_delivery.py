@@ -9,13 +9,13 @@ import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.history import read_example_history
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Change
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.history import read_example_history
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

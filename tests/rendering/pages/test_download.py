@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.pipeline.read import read_example
+from kubefolio.collect.read import read_example
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.pages.applications.download import build_files
 from kubefolio.rendering.pages.base import World

@@ -6,11 +6,11 @@ from itertools import combinations
 
 import pytest
 
-from kubefolio.core.language import use_language
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.portfolio.home import count_goals, list_goals
 from kubefolio.rendering.portfolio.profile import parse_profile
+from kubefolio.support.language import use_language
 from tests.measures.test_timeline import DAY, observed
 from tests.rendering.pages.rendered import list_long_headings, read_texts
 from tests.rendering.portfolio.test_projects import TARGETS, with_targets

@@ -7,11 +7,11 @@ import yaml
 from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.collect.reading.live import GITOPS_FIELDS
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.model.reference import LISTINGS
-from kubefolio.pipeline.reading.live import GITOPS_FIELDS
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World

@@ -9,12 +9,12 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from benchmarks.world import build_world
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing, Origin, Partial, Reading
 from kubefolio.facts.cluster import NodeUsage, PodUsage
 from kubefolio.facts.metrics import Point, Series
 from kubefolio.measures import measure_all
 from kubefolio.measures.promql import BY_ID
-from kubefolio.pipeline.read import read_example
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site

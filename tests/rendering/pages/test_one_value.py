@@ -11,8 +11,8 @@ from bs4 import BeautifulSoup
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.cli.advice.exposure import examine_exposure
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.pipeline.read import collect
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram.views import draw_diagram
 from kubefolio.rendering.pages.base import World

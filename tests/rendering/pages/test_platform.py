@@ -8,12 +8,12 @@ import msgspec
 import pytest
 from bs4 import BeautifulSoup
 
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Condition, Taint
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.storage import Backup, Volume, VolumeBackup
 from kubefolio.model.data.storage import Storage
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.architecture.view import build_pages
 from kubefolio.rendering.pages.base import World

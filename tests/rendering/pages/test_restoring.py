@@ -6,9 +6,9 @@ import re
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.dependencies.rebuild import list_stages
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.notice import Site
 from tests.model.backup_lives import Life, find_night
 from tests.model.manifests import thing

@@ -2,12 +2,12 @@
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import Message, use_language
 from kubefolio.facts.base import Missing
 from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.architecture.nodes import explain_budgets, list_pools
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.language import Message, use_language
 from tests.model.failure.objects import app, cluster, node
 from tests.model.manifests import thing
 from tests.privacy import public

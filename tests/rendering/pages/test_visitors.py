@@ -8,8 +8,8 @@ import msgspec
 import pytest
 
 from benchmarks.facts import NOW, read_objects
+from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Reading
-from kubefolio.pipeline.read import read_example
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import Site
 from tests.model.manifests import deployment

@@ -12,17 +12,17 @@ import pytest
 from msgspec import structs
 
 from examples.homelab.past import HISTORY, list_lines
-from kubefolio.core.errors import SnapshotError
+from kubefolio.collect.read import read_example
+from kubefolio.collect.recording.history import read_example_history, read_history, write_history
+from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history import History, State, add_state, describe, rename, unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.measures import measure_all
-from kubefolio.pipeline.read import read_example
-from kubefolio.pipeline.recording.history import read_example_history, read_history, write_history
-from kubefolio.pipeline.recording.states import take_state
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.portfolio.seo import FeedEntry, entries_of_changes, render_feed
+from kubefolio.support.errors import SnapshotError
 from tests.privacy import redactor
 from tests.scenarios import scenario
 

@@ -11,7 +11,6 @@ from msgspec import structs
 
 from kubefolio.claims import check_claims
 from kubefolio.config.settings import choose_texts
-from kubefolio.core.errors import KubefolioError, PageError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past import history
 from kubefolio.measures import CATALOGUE
@@ -27,6 +26,7 @@ from kubefolio.rendering.portfolio.profile import (
     read_objectives,
 )
 from kubefolio.rendering.portfolio.projects import Part, Project, Status, parse_project, read_status
+from kubefolio.support.errors import KubefolioError, PageError
 from tests.model.reach import cluster
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import found, workload

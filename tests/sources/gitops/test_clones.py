@@ -6,12 +6,12 @@ import subprocess
 
 import pytest
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.files import cache_folder
 from kubefolio.rendering.pages.delivery.changes import shorten
 from kubefolio.sources.gitops.files.checkout import has_uncommitted_manifests, locate_store
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from kubefolio.support.errors import SourceError
+from kubefolio.support.files import cache_folder
 from tests.sources.gitops.conftest import GitFolder, write
 from tests.sources.gitops.manifests import application, of_chart
 

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.stages import production, promotion
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
+from kubefolio.support.errors import SourceError
 from tests.sources.gitops.conftest import GitFolder, World, write
 from tests.sources.gitops.manifests import URL, application, kustomization, of_chart, release
 

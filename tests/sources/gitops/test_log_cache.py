@@ -7,12 +7,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from kubefolio.core.progress import Wait, listen
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.log_cache import _MAX_BYTES, _MAX_FILES, LogCache
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.files.timeline import read_timeline
 from kubefolio.sources.gitops.reader import read
+from kubefolio.support.progress import Wait, listen
 from tests.sources.gitops.conftest import GitFolder, write
 from tests.sources.gitops.test_environments import cluster
 

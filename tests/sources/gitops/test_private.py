@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.core.errors import SettingsError, SourceError
 from kubefolio.sources.gitops.files.git import is_public
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from kubefolio.support.errors import SettingsError, SourceError
 from tests.sources.gitops.conftest import GitFolder
 from tests.sources.gitops.manifests import application, of_chart
 

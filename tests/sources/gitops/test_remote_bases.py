@@ -7,11 +7,11 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
+from kubefolio.collect.read import collect
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.suggestions import suggest_option
 from kubefolio.model.zones import locate
-from kubefolio.pipeline.read import collect
 from kubefolio.rendering.pages.exposure import name_door
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from tests.model.dependencies.worlds import edges

@@ -12,11 +12,11 @@ from pathlib import Path
 import msgspec
 import pytest
 
-from kubefolio.core.errors import SourceError
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.git import explain_fetch
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import GitopsFacts, read
+from kubefolio.support.errors import SourceError
 from tests.sources.gitops.conftest import GitFolder, World, write
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, of_chart
 

@@ -2,11 +2,11 @@
 
 import pytest
 
+from kubefolio.collect.reading.live import GITOPS_FIELDS
 from kubefolio.facts.base import Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.pipeline.reading.live import GITOPS_FIELDS
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.view import build_pages
 from kubefolio.rendering.pages.base import World

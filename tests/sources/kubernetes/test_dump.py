@@ -8,12 +8,12 @@ import pytest
 import yaml
 
 from kubefolio.config.environment import apply_overrides, find_source
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+from kubefolio.support.errors import SourceError
 
 
 def build_object(api_version, kind, name, namespace="", **fields):

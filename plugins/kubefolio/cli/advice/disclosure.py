@@ -7,13 +7,13 @@ from pathlib import Path
 
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.finding import Finding
+from kubefolio.collect.recording.history import read_lines
+from kubefolio.collect.recording.public_history import choose_public_values, describe_committed, has_private_values
 from kubefolio.config.settings import Settings
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history_parts import IsPublic
 from kubefolio.facts.snapshot import PUBLIC_FILE, is_encrypted
 from kubefolio.measures import load_catalogue
-from kubefolio.pipeline.recording.history import read_lines
-from kubefolio.pipeline.recording.public_history import choose_public_values, describe_committed, has_private_values
 
 ONLY_PRIVATE = "  # only to a private repository"
 """Follows a command that commits or pushes a snapshot."""

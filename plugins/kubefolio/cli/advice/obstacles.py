@@ -9,9 +9,7 @@ from functools import cached_property, partial
 from msgspec.structs import replace
 
 from kubefolio.cli.site import OwnSite
-from kubefolio.core.errors import KubefolioError
-from kubefolio.core.owner_file import read_duration
-from kubefolio.core.terminal import plain
+from kubefolio.collect.read import read_site
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
@@ -22,9 +20,11 @@ from kubefolio.measures.base import Measure, format_value
 from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.ownership import find_managed_workloads
 from kubefolio.model.verdict import Shown, Verdict
-from kubefolio.pipeline.read import read_site
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.dependencies.advice import describe_advice
+from kubefolio.support.errors import KubefolioError
+from kubefolio.support.owner_file import read_duration
+from kubefolio.support.terminal import plain
 
 _MAX_LINES = 10
 _ListObstacles = Callable[[FactSet], Iterable[str]]

@@ -6,17 +6,17 @@ from contextlib import suppress
 from importlib import metadata
 from pathlib import Path
 
+from kubefolio.authoring.page_files import PAGE_SUFFIXES, read_leniently
+from kubefolio.authoring.unpublished.left_out import LeftOut
 from kubefolio.cli.deploy.way import find_way
+from kubefolio.cli.deploy.writers.layout import find_values
+from kubefolio.cli.deploy.writers.values import read_section
+from kubefolio.cli.deploy.writers.vendor import list_wheels
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
-from kubefolio.core.errors import KubefolioError
-from kubefolio.core.versions import parse_semver
-from kubefolio.pipeline.own_pages.left_out import LeftOut
-from kubefolio.pipeline.own_pages.page_files import PAGE_SUFFIXES, read_leniently
-from kubefolio.scaffold.layout import find_values
-from kubefolio.scaffold.values import read_section
-from kubefolio.scaffold.vendor import list_wheels
+from kubefolio.support.errors import KubefolioError
+from kubefolio.support.versions import parse_semver
 
 _RELEASE = r"(\d+\.\d+\.\d+)"
 _PINNED = re.compile(rf"^[^#\n]*\bkubefolio(?:\[[\w,]*\])? *== *{_RELEASE}", re.MULTILINE)

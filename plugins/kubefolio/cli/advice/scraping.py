@@ -5,7 +5,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from kubefolio.cli.advice.causes import Diagnosis
 from kubefolio.cli.advice.charts import list_charts, name_values
 from kubefolio.cli.terminal.output import Finding, shorten
-from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import OF_NODES, OF_PODS
@@ -17,6 +16,7 @@ from kubefolio.measures import Measurement
 from kubefolio.measures.exporters import EXPORTERS, Exporter
 from kubefolio.model.usage.pods import identify_pod, list_running
 from kubefolio.sources.prometheus.targets import NOT_ASKED, Scrapes
+from kubefolio.support.terminal import plain
 
 _MAX_NAMED = 5
 _OF_EACH_NODE = {

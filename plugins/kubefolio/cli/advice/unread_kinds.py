@@ -15,8 +15,6 @@ from pathlib import Path
 from kubefolio.cli.own_options import place_line
 from kubefolio.cli.terminal.output import Finding, count, shorten
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import SourceError
-from kubefolio.core.files import cache_folder
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import BUILT_IN_GROUP, is_full_name, split_entry
 from kubefolio.facts.merge import seen
@@ -25,6 +23,8 @@ from kubefolio.integrations.shared.common import plural
 from kubefolio.sources.http import UNREADABLE, FetchError
 from kubefolio.sources.kubernetes.client import connect
 from kubefolio.sources.kubernetes.lists import Lister, list_api_versions
+from kubefolio.support.errors import SourceError
+from kubefolio.support.files import cache_folder
 
 _MAX_KINDS = 5
 

@@ -24,21 +24,26 @@ from kubefolio.cli.deploy.snapshots import check_encryption, check_snapshots, ha
 from kubefolio.cli.deploy.trial import check_build, check_pages_build
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.deploy.way import find_way, find_way_of_ci, read_mode
+from kubefolio.cli.deploy.writers.deploy import is_owners_url
+from kubefolio.cli.deploy.writers.layout import (
+    has_collector,
+    has_second_release,
+    refuse_other_encodings,
+    second_release,
+)
+from kubefolio.cli.deploy.writers.record import read_record
+from kubefolio.cli.deploy.writers.repository import find_remote
+from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import CATALOGUE
 from kubefolio.model.zones import state_exposure
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.scaffold.deploy import is_owners_url
-from kubefolio.scaffold.layout import has_collector, has_second_release, refuse_other_encodings, second_release
-from kubefolio.scaffold.record import read_record
-from kubefolio.scaffold.repository import find_remote
-from kubefolio.scaffold.vendor import list_deployed_wheels
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"

@@ -12,6 +12,8 @@ from kubefolio.cli.deploy.argocd import SiteApplication, read_application
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.planned import add_planned
 from kubefolio.cli.deploy.values import has_route
+from kubefolio.cli.deploy.writers.layout import find_values
+from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend, Hop, Way
@@ -26,8 +28,6 @@ from kubefolio.model.exposure import find_exposure_gap
 from kubefolio.model.platform import platform
 from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.zones import locate
-from kubefolio.scaffold.layout import find_values
-from kubefolio.scaffold.values import read_section
 
 _REMEDY = "Remove that, use a private gateway, or require a sign-in there."
 _TO_SETTLE = "Say what's public with the 'exposure' option in mkdocs.yml."

@@ -8,13 +8,13 @@ from typing import Any
 
 import yaml
 
+from kubefolio.cli.deploy.writers.layout import find_application, find_values, read_if_there
+from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config_file
 from kubefolio.config.overrides import override
-from kubefolio.core.errors import SettingsError
-from kubefolio.scaffold.layout import find_application, find_values, read_if_there
-from kubefolio.scaffold.repository import find_repository
+from kubefolio.support.errors import SettingsError
 
 
 def read_default_edition() -> str:

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 from kubefolio.cli.deploy.edition import read_effective_values
 from kubefolio.cli.deploy.way import find_way
+from kubefolio.cli.deploy.writers.kinds import has_kinds, list_reading_releases
+from kubefolio.cli.deploy.writers.layout import find_application
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import read_config_file
 from kubefolio.config.settings import Settings
 from kubefolio.facts.kind_names import list_full_names
-from kubefolio.scaffold.kinds import has_kinds, list_reading_releases
-from kubefolio.scaffold.layout import find_application
 
 
 def check_kinds(settings: Settings, *, can_update: bool = True) -> Iterator[Finding]:

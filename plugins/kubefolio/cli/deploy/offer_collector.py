@@ -6,13 +6,13 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.writers.collector import list_other_branches
+from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
+from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import SettingsError
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
-from kubefolio.scaffold.collector import list_other_branches
-from kubefolio.scaffold.layout import collector_release, find_values, has_collector
-from kubefolio.scaffold.repository import find_repository
+from kubefolio.support.errors import SettingsError
 
 _ABOUT = """
   CI can't reach your cluster, so the site only has the data that you last saved.

@@ -7,14 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from kubefolio.cli.terminal.output import Finding
-from kubefolio.config.settings import Settings
-from kubefolio.core.text import line_at
-from kubefolio.facts.snapshot import PUBLIC_FILE
-from kubefolio.pipeline.publish.seal import SEAL
-from kubefolio.privacy.aliases import KEY
-from kubefolio.scaffold.layout import has_collector
-from kubefolio.scaffold.own_build import (
+from kubefolio.cli.deploy.writers.layout import has_collector
+from kubefolio.cli.deploy.writers.own_build import (
     is_dockerfile,
     list_own_builds,
     list_own_files,
@@ -23,9 +17,15 @@ from kubefolio.scaffold.own_build import (
     read_instructions,
     runs_kubefolio,
 )
-from kubefolio.scaffold.pipelines import find_site_dir, name_build, needs_key
-from kubefolio.scaffold.recipe import list_site_pipelines, render_recipe
-from kubefolio.scaffold.repository import Repository, find_repository
+from kubefolio.cli.deploy.writers.pipelines import find_site_dir, name_build, needs_key
+from kubefolio.cli.deploy.writers.recipe import list_site_pipelines, render_recipe
+from kubefolio.cli.deploy.writers.repository import Repository, find_repository
+from kubefolio.cli.terminal.output import Finding
+from kubefolio.config.settings import Settings
+from kubefolio.facts.snapshot import PUBLIC_FILE
+from kubefolio.privacy.aliases import KEY
+from kubefolio.publish.seal import SEAL
+from kubefolio.support.text import line_at
 
 _KEY_IN_IMAGE = re.compile(rf"^ *(ARG|ENV) .*(?<![\w/]){KEY}\b", re.MULTILINE)
 _KEY_AS_ARGUMENT = re.compile(rf"--build-arg[ =]\S*{KEY}\b|build-args:(.*\n(?= +\w+=))*.*\b{KEY}\b")

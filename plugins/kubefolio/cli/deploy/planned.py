@@ -9,15 +9,15 @@ import msgspec
 from msgspec.structs import replace
 
 from kubefolio.cli.deploy.argocd import SiteApplication
-from kubefolio.core.errors import SettingsError
+from kubefolio.cli.deploy.writers.layout import find_values
+from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import Middleware, SecurityPolicy
 from kubefolio.facts.values import mapping, mappings
 from kubefolio.integrations import KINDS
-from kubefolio.scaffold.layout import find_values
-from kubefolio.scaffold.values import read_section
+from kubefolio.support.errors import SettingsError
 
 
 def add_planned(facts: FactSet, site: SiteApplication, values: dict[str, Any]) -> FactSet:

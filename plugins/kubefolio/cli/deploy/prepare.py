@@ -9,17 +9,17 @@ from urllib.parse import urlsplit
 import click
 
 from kubefolio.cli.deploy.way import find_way, read_mode
+from kubefolio.cli.deploy.writers.deploy import WITH_CHART
+from kubefolio.cli.deploy.writers.layout import find_pipeline, find_values
+from kubefolio.cli.deploy.writers.own_build import list_own_builds, runs_kubefolio
+from kubefolio.cli.deploy.writers.packages import refuse_unfit_requirements
+from kubefolio.cli.deploy.writers.record import RECORD, read_record
+from kubefolio.cli.deploy.writers.release import choose_image
+from kubefolio.cli.deploy.writers.repository import Repository, find_repository
+from kubefolio.cli.deploy.writers.values import NO_TAG
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.mkdocs_yml import read_options
-from kubefolio.core.errors import SettingsError
-from kubefolio.scaffold.deploy import WITH_CHART
-from kubefolio.scaffold.layout import find_pipeline, find_values
-from kubefolio.scaffold.own_build import list_own_builds, runs_kubefolio
-from kubefolio.scaffold.packages import refuse_unfit_requirements
-from kubefolio.scaffold.record import RECORD, read_record
-from kubefolio.scaffold.release import choose_image
-from kubefolio.scaffold.repository import Repository, find_repository
-from kubefolio.scaffold.values import NO_TAG
+from kubefolio.support.errors import SettingsError
 
 _IMAGE = re.compile(r"[a-z0-9.-]+(:\d+)?(/[a-z0-9]+([._-]+[a-z0-9]+)*)+")
 

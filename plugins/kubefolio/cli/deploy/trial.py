@@ -14,19 +14,19 @@ import yaml
 
 from kubefolio.cli.deploy.edition import find_edition, read_default_edition
 from kubefolio.cli.deploy.way import find_way_of_ci
+from kubefolio.cli.deploy.writers.layout import find_pipeline, find_values, has_collector, read_if_there
+from kubefolio.cli.deploy.writers.own_build import list_own_builds, read_code
+from kubefolio.cli.deploy.writers.pipelines import list_snapshots, name_build
+from kubefolio.cli.deploy.writers.repository import find_repository
+from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import MARKS, Finding, working
+from kubefolio.collect.reading.collected import has_snapshot
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import EDITION, export_overrides, override
 from kubefolio.config.settings import Settings
-from kubefolio.pipeline.publish.committed_history import copy_committed_history
-from kubefolio.pipeline.reading.collected import has_snapshot
 from kubefolio.privacy.blocked import find_blocked
-from kubefolio.scaffold.layout import find_pipeline, find_values, has_collector, read_if_there
-from kubefolio.scaffold.own_build import list_own_builds, read_code
-from kubefolio.scaffold.pipelines import list_snapshots, name_build
-from kubefolio.scaffold.repository import find_repository
-from kubefolio.scaffold.values import read_section
+from kubefolio.publish.committed_history import copy_committed_history
 
 _SETTING = "contentSecurityPolicy"
 _NAMED_EDITION = re.compile(rf"^[^#\n]*{EDITION}[:=][ \"']*(\w+)", re.MULTILINE)

@@ -9,15 +9,15 @@ import yaml
 
 from kubefolio.cli.deploy.argocd import SiteApplication
 from kubefolio.cli.deploy.edition import find_edition
+from kubefolio.cli.deploy.writers.layout import find_values
+from kubefolio.cli.deploy.writers.placement import Placement, describe_claim, find_claim, plan_placement
+from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.scaffold.layout import find_values
-from kubefolio.scaffold.placement import Placement, describe_claim, find_claim, plan_placement
-from kubefolio.scaffold.values import read_section
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 

@@ -13,8 +13,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.scaffold.layout import (
+from kubefolio.cli.deploy.writers.layout import (
     find_application,
     find_pipeline,
     find_values,
@@ -22,9 +21,10 @@ from kubefolio.scaffold.layout import (
     read_if_there,
     refuse_other_encodings,
 )
-from kubefolio.scaffold.own_build import list_own_builds
-from kubefolio.scaffold.record import read_record
-from kubefolio.scaffold.repository import Repository, find_repository
+from kubefolio.cli.deploy.writers.own_build import list_own_builds
+from kubefolio.cli.deploy.writers.record import read_record
+from kubefolio.cli.deploy.writers.repository import Repository, find_repository
+from kubefolio.config.mkdocs_yml import read_config
 
 _PAGES_JOB = re.compile(r"actions/deploy-pages|actions-gh-pages|gh-deploy|^pages:", re.MULTILINE)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.overrides import override
-from kubefolio.core.language import tr_known, use_language
 from kubefolio.privacy.aliases import ALIAS, read_table
+from kubefolio.support.language import tr_known, use_language
 
 
 def explain_labels() -> list[Finding]:

@@ -12,28 +12,24 @@ from functools import partial
 from itertools import chain
 from pathlib import Path
 
+from kubefolio.authoring.mentions import describe_mention, find_mentions
+from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.collect.callbacks import ignore
+from kubefolio.collect.reading.live import read_sources
+from kubefolio.collect.recording.history import locate_private
+from kubefolio.collect.recording.recall import fingerprint_uptime, recall_uptime
+from kubefolio.collect.stated.statements import add_statements
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import Settings
-from kubefolio.core.errors import SettingsError, SnapshotError
-from kubefolio.core.files import write_together
-from kubefolio.core.git_ignore import keep_line_ends
-from kubefolio.core.programs import run
-from kubefolio.core.text import read_text
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.problems import refuse_unread
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.measures import load_catalogue
-from kubefolio.pipeline.callbacks import ignore
-from kubefolio.pipeline.own_pages.mentions import describe_mention, find_mentions
-from kubefolio.pipeline.reading.live import read_sources
-from kubefolio.pipeline.recording.history import locate_private
-from kubefolio.pipeline.recording.recall import fingerprint_uptime, recall_uptime
-from kubefolio.pipeline.stated.statements import add_statements
 from kubefolio.privacy.aliases import (
     ALIAS,
     ALPHABET,
@@ -55,7 +51,11 @@ from kubefolio.privacy.key_mistakes import explain_mishandled_key
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import key_of
 from kubefolio.privacy.redact import Redactor
-from kubefolio.scaffold.record import name_snapshot
+from kubefolio.support.errors import SettingsError, SnapshotError
+from kubefolio.support.files import write_together
+from kubefolio.support.git_ignore import keep_line_ends
+from kubefolio.support.programs import run
+from kubefolio.support.text import read_text
 
 _KEYED = re.compile(rf"(?<=-)[{ALPHABET}]{{{LENGTH}}}(?![a-z0-9])|\b[0-9a-f]{{10}}\b")
 """The letters of an alias, or a fingerprint in the history."""

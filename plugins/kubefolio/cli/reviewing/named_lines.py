@@ -4,22 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding, Level
-from kubefolio.config.load import load_settings
-from kubefolio.core.terminal import is_owners_terminal
-from kubefolio.pipeline.edition import Edition
-from kubefolio.pipeline.own_pages.mentions import (
+from kubefolio.authoring.mentions import (
     HAS_UNAPPROVED,
     TO_PUBLISH,
     find_lines,
     find_mentions,
     find_unapproved_lines,
 )
+from kubefolio.cli.options import CONFIG
+from kubefolio.cli.terminal.output import Finding, Level
+from kubefolio.collect.edition import Edition
+from kubefolio.config.load import load_settings
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import Place, conceal_in_path
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import Names
+from kubefolio.support.terminal import is_owners_terminal
 
 
 def find_private_names(known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:

@@ -11,22 +11,22 @@ from tempfile import TemporaryDirectory
 import click
 import msgspec
 
+from kubefolio.authoring.own_texts import open_own_files
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.choices import ask_choice, ask_yes_or_no
 from kubefolio.cli.terminal.output import Finding, count, working
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
-from kubefolio.core.errors import KubefolioError
-from kubefolio.core.frozen import frozen
-from kubefolio.core.terminal import plain
-from kubefolio.pipeline.own_pages.own_texts import open_own_files
 from kubefolio.pipeline.trial import Trial
 from kubefolio.privacy.decisions import FILE, write_decisions
 from kubefolio.privacy.findings import Leak, Mention, is_acceptable, write_entry
 from kubefolio.privacy.gate import WHY_MISSING
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.tracing import OwnFiles, is_accepted
+from kubefolio.support.errors import KubefolioError
+from kubefolio.support.frozen import frozen
+from kubefolio.support.terminal import plain
 
 _TITLES = {
     "address": "IP addresses of your cluster",

@@ -7,22 +7,22 @@ import re
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
+from kubefolio.authoring.own_texts import INSTRUCTIONS, find_published_folders
+from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, shorten
 from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.settings import Settings
-from kubefolio.core.programs import run
-from kubefolio.core.terminal import is_owners_terminal
-from kubefolio.core.text import line_at
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.pipeline.own_pages.own_texts import INSTRUCTIONS, find_published_folders
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.names import Names, key_of, list_key_runs
 from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.unapproved import list_our_words
-from kubefolio.scaffold.layout import read_if_there
+from kubefolio.support.programs import run
+from kubefolio.support.terminal import is_owners_terminal
+from kubefolio.support.text import line_at
 
 _MOST_PLACES = 8
 _APPLICATION = re.compile(r"(?:app:|apps/|@|(?:name|application)=)\W*([\w./-]+)|^applications:((?s:.*))")

@@ -9,11 +9,11 @@ import click
 from kubefolio.cli.setup.questions import ask
 from kubefolio.cli.terminal.ticks import ask_ticks, lay_out, read_numbers
 from kubefolio.config.overrides import override
-from kubefolio.core.terminal import plain
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import UndeployedFolder
 from kubefolio.model.declared import list_undeployed
 from kubefolio.rendering.pages.undeployed import group_folders
+from kubefolio.support.terminal import plain
 
 _MAX_ROWS = 30
 _QUESTION = "Nothing was found that deploys these folders. Which do you apply by hand, or with a script?"

@@ -7,11 +7,11 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from kubefolio.cli.setup.exposure_rows import Section, describe_possible_targets, list_sections
 from kubefolio.cli.terminal.output import count
 from kubefolio.cli.terminal.ticks import ask_ticks, lay_out, read_numbers
-from kubefolio.core.terminal import plain
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.reach.ways_in import WayIn, list_open_gateways, list_possible_targets, list_ways_in, state_ticks
 from kubefolio.model.zones import survey_of
+from kubefolio.support.terminal import plain
 
 _IF_UNTICKED = "The rest then counts as private."
 _FORWARDED = "If your router forwards a port, tick the gateway: whoever reaches that port can request all its hosts."

@@ -8,24 +8,24 @@ from typing import Any
 
 import click
 
+from kubefolio.authoring.page_files import read_leniently
 from kubefolio.cli.engine import ENGINES
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.own_options import describe_edit, list_origins, to_option
+from kubefolio.cli.setup.writers.join import Edit, choose_prefix, plan_edits, save_edits
+from kubefolio.cli.setup.writers.join.engine import find_engines
+from kubefolio.cli.setup.writers.join.home import plan_stack
+from kubefolio.cli.setup.writers.starter import name_cluster
 from kubefolio.cli.terminal.output import Finding, choose
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
-from kubefolio.core.files import package_path
-from kubefolio.core.mermaid import may_have_diagram
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.pipeline.own_pages.page_files import read_leniently
 from kubefolio.privacy.decisions import FILE
-from kubefolio.scaffold.join import Edit, choose_prefix, plan_edits, save_edits
-from kubefolio.scaffold.join.engine import find_engines
-from kubefolio.scaffold.join.home import plan_stack
-from kubefolio.scaffold.starter import name_cluster
+from kubefolio.support.files import package_path
+from kubefolio.support.mermaid import may_have_diagram
 
 _MENU_FILES = {"awesome-nav": ".nav.yml", "awesome-pages": ".pages", "literate-nav": "SUMMARY.md"}
 """Plugins that make the menu → the file that they read."""

@@ -12,18 +12,18 @@ from tempfile import TemporaryDirectory
 import click
 
 from kubefolio.cli.advice.metrics import discover
+from kubefolio.cli.deploy.writers.vendor import CHART
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.environment import find_source
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import SourcesSettings
-from kubefolio.core.errors import KubefolioError
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.integrations.flux import list_deliveries
-from kubefolio.scaffold.vendor import CHART
 from kubefolio.sources.kubernetes import list_services
+from kubefolio.support.errors import KubefolioError
 
 _GIT_URL = re.compile(r"(https?://|ssh://|git://|git@)\w[\w.-]*[:/][\w.:/~%+-]+", re.ASCII)
 """What a cluster may name. A path on this computer is no such thing."""

@@ -7,14 +7,14 @@ from datetime import UTC, date, datetime, timedelta
 import click
 
 from kubefolio.cli.setup.questions import ask
+from kubefolio.cli.setup.writers.starter import PROJECT
 from kubefolio.cli.terminal.output import Finding, show
-from kubefolio.core.errors import KubefolioError, SettingsError
-from kubefolio.core.files import cache_folder
-from kubefolio.scaffold.starter import PROJECT
 from kubefolio.sources.gitops.files import checkout
 from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.files.timeline import Timeline, read_timeline
+from kubefolio.support.errors import KubefolioError, SettingsError
+from kubefolio.support.files import cache_folder
 
 _SHORTEST = timedelta(days=181)
 """Six months."""

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import click
 
-from kubefolio.core.terminal import plain
+from kubefolio.support.terminal import plain
 
 _MAX_QUOTED = 40
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
+from kubefolio.support.frozen import frozen
 
 Level = Literal["ok", "warning", "error", "unverified", "skipped", "change"]
 INDENT = "    "

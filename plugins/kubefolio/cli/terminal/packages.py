@@ -12,12 +12,12 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.writers.missing_packages import find_missing
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.installation import is_temporary, name_remedy
 from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.config.mkdocs_yml import locate_config, read_config
-from kubefolio.core.terminal import plain
-from kubefolio.scaffold.missing_packages import find_missing
+from kubefolio.support.terminal import plain
 
 _UNKNOWN = "PACKAGE"
 

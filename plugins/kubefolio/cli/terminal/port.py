@@ -8,7 +8,7 @@ from contextlib import suppress
 
 import click
 
-from kubefolio.core.errors import SettingsError
+from kubefolio.support.errors import SettingsError
 
 HOST = "127.0.0.1"
 PORT = 8000

@@ -9,7 +9,7 @@ from typing import Protocol
 
 import click
 
-from kubefolio.core.terminal import plain
+from kubefolio.support.terminal import plain
 
 _NUMBERS = re.compile(r"(?P<first>[0-9]{1,6})(-(?P<last>[0-9]{1,6}))?")
 _MAX_LINES = 1_000

@@ -17,21 +17,21 @@ from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
+from kubefolio.authoring.empty_pages import prune_nav
+from kubefolio.authoring.menus import walk_nav
 from kubefolio.config.mkdocs_yml import list_inherited
-from kubefolio.core.language import use_language
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.internals import run_first
 from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.inputs import stamp
-from kubefolio.pipeline.own_pages.menus import walk_nav
 from kubefolio.pipeline.placement import refuse_replacing
 from kubefolio.rendering.components.encode import decode_punctuation, encode, replace_invisible
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.rendering.own_words import SLOT, lower_headings, move_links, render_own_words
 from kubefolio.rendering.pages.base import Document
+from kubefolio.support.language import use_language
 
 _EXCLUDED = re.compile(r"<(\w+)[^<>]* data-search-exclude.*?</\1>|<table.*?</table>", re.DOTALL)
 """Parts that search leaves out, such as tables."""

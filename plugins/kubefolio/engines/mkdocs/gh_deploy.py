@@ -7,13 +7,13 @@ from pathlib import Path
 import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 
-from kubefolio.core.programs import run
-from kubefolio.core.terminal import is_ci_job
+from kubefolio.collect.policy import Policy
+from kubefolio.collect.reading.losses import ACCEPT_LOSS
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
-from kubefolio.pipeline.policy import Policy
-from kubefolio.pipeline.publish.record import RECORD, parse_record, read_record, write_record
-from kubefolio.pipeline.reading.losses import ACCEPT_LOSS
+from kubefolio.publish.record import RECORD, parse_record, read_record, write_record
+from kubefolio.support.programs import run
+from kubefolio.support.terminal import is_ci_job
 
 
 def compare_with_branch(policy: Policy, config: MkDocsConfig) -> Policy:

@@ -6,7 +6,7 @@ from typing import Any
 
 from mkdocs.plugins import PrefixedLogger, get_plugin_logger
 
-from kubefolio.core.terminal import plain
+from kubefolio.support.terminal import plain
 
 
 class Log(PrefixedLogger):

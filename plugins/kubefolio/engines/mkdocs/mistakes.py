@@ -17,13 +17,13 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import TableOfContents
 
-from kubefolio.core.errors import KubefolioError
+from kubefolio.authoring.macro_mistakes import describe_macro_mistake
+from kubefolio.authoring.written import read_title
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.preview_log import Logged, follow_build
-from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
-from kubefolio.pipeline.own_pages.written import read_title
+from kubefolio.support.errors import KubefolioError
 
 if TYPE_CHECKING:
     from wsgiref.types import StartResponse, WSGIEnvironment

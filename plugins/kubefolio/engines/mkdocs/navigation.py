@@ -12,10 +12,10 @@ from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.utils import dirname_to_title
 
+from kubefolio.authoring.empty_pages import prune_nav
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.internals import link_pages, place_below
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.empty_pages import prune_nav
 from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
 from kubefolio.rendering.components.links import APPLICATIONS, ENVIRONMENTS, is_listed_elsewhere
 

@@ -18,8 +18,6 @@ from mkdocs.exceptions import Abort, ConfigurationError
 from mkdocs.utils import clean_directory
 
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN
-from kubefolio.core.files import read_if_there
-from kubefolio.core.garbage import making_lasting_objects
 from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.file_events import poll_at_file_events
 from kubefolio.engines.mkdocs.internals import Built
@@ -32,6 +30,8 @@ from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_com
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.scan import adds_private_text
 from kubefolio.privacy.decoding import list_files
+from kubefolio.support.files import read_if_there
+from kubefolio.support.garbage import making_lasting_objects
 
 if TYPE_CHECKING:
     from mkdocs.livereload import LiveReloadServer

@@ -9,11 +9,11 @@ from contextlib import contextmanager
 from mkdocs.exceptions import PluginError
 
 from kubefolio.config.mkdocs_yml import PLUGIN
-from kubefolio.core.errors import KubefolioError, PublishError
-from kubefolio.core.terminal import plain
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.markdown_extension import Prose
+from kubefolio.support.errors import KubefolioError, PublishError
+from kubefolio.support.terminal import plain
 
 log = open_log(__name__)
 

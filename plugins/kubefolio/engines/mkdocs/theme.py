@@ -14,12 +14,12 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from mkdocs.theme import Theme
 
-from kubefolio.core.language import ENGLISH, use_language
-from kubefolio.core.mermaid import FOR_THEME, has_diagram, read_mermaid
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.unused_options import name_unused
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.templates import CompiledTemplates
+from kubefolio.support.language import ENGLISH, use_language
+from kubefolio.support.mermaid import FOR_THEME, has_diagram, read_mermaid
 
 FOLDER = resources.files("kubefolio") / "theme"
 FAVICON = "assets/images/favicon.png"

@@ -10,12 +10,12 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from pathspec import GitIgnoreSpec
 
+from kubefolio.authoring.empty_pages import prune_nav
+from kubefolio.authoring.menus import prune_menu, prune_menu_files
+from kubefolio.authoring.written import spell_patterns
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.engines.mkdocs.internals import run_after_all, run_first
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.empty_pages import prune_nav
-from kubefolio.pipeline.own_pages.menus import prune_menu, prune_menu_files
-from kubefolio.pipeline.own_pages.written import spell_patterns
 
 
 def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:

@@ -11,16 +11,16 @@ from urllib.parse import urlsplit
 
 import msgspec
 
+from kubefolio.authoring.written import spell_patterns
 from kubefolio.config.mkdocs_yml import PLUGIN
-from kubefolio.core.files import package_path
-from kubefolio.core.language import name_of, tr, use_language
-from kubefolio.core.mermaid import FOR_THEME
 from kubefolio.engines.zensical.extensions import prepare_extensions, prepare_plugins
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.workspace import link_other_files, name_docs
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.own_pages.written import spell_patterns
 from kubefolio.rendering.look import SCRIPT, STYLESHEET, list_versions
+from kubefolio.support.files import package_path
+from kubefolio.support.language import name_of, tr, use_language
+from kubefolio.support.mermaid import FOR_THEME
 
 THEME = package_path("theme")
 WORDS = re.compile(r"""\b_\((["'])(.+?)\1""")

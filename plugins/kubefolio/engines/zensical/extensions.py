@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
+from kubefolio.authoring.menus import prune_menu
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN
 from kubefolio.config.python_tags import PythonName
 from kubefolio.engines.zensical import callbacks
@@ -15,7 +16,6 @@ from kubefolio.engines.zensical.menu import list_menu_plugins
 from kubefolio.engines.zensical.project import Project
 from kubefolio.engines.zensical.workspace import GIT_PLUGINS, INCLUDES
 from kubefolio.pipeline.inputs import WatchedFiles, list_macro_files
-from kubefolio.pipeline.own_pages.menus import prune_menu
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
 from kubefolio.rendering.macros.pasted_code import PastedCode

@@ -5,11 +5,11 @@ from __future__ import annotations
 from fnmatch import fnmatchcase
 from pathlib import Path
 
+from kubefolio.authoring.menus import walk_nav
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
-from kubefolio.pipeline.own_pages.menus import walk_nav
 
 _PLUGIN = "awesome-nav"
 _OTHER_PLUGINS = {"literate-nav", "mkdocs-nav-weight"}

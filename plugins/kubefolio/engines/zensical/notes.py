@@ -8,12 +8,12 @@ from urllib.parse import quote, unquote
 from markdown import Markdown
 from markdown.postprocessors import Postprocessor
 
-from kubefolio.core.language import use_language
+from kubefolio.authoring.notes import name_note
 from kubefolio.engines.zensical.source import Source
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.own_pages.notes import name_note
 from kubefolio.rendering.markdown_extension import KubefolioExtension, find_page, folder_of
 from kubefolio.rendering.own_words import SLOT, lower_headings, move_links, render_own_words
+from kubefolio.support.language import use_language
 
 _KEY = "own_words"
 

@@ -13,16 +13,16 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import IO
 
+from kubefolio.authoring.macro_mistakes import describe_macro_mistake
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
-from kubefolio.core.progress import Wait, report_progress
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import WARNING, divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
-from kubefolio.pipeline.own_pages.macro_mistakes import describe_macro_mistake
 from kubefolio.pipeline.rules import fold_alike, judge_pages
 from kubefolio.rendering.markdown_extension import Prose
+from kubefolio.support.progress import Wait, report_progress
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
 """Zensical's progress, and its drawings of broken links."""

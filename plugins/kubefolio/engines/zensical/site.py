@@ -14,8 +14,8 @@ from pathlib import Path
 from threading import Thread
 from urllib.parse import quote
 
+from kubefolio.collect.policy import STRICT, Policy
 from kubefolio.config.mkdocs_yml import list_plugins
-from kubefolio.core.errors import KubefolioError, PublishError
 from kubefolio.engines.copies import BuiltPage, name_encrypting, wants_copies, write_copies
 from kubefolio.engines.enter_key import EnterKey
 from kubefolio.engines.translations import link_translations
@@ -33,9 +33,9 @@ from kubefolio.engines.zensical.preview import (
 )
 from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.policy import STRICT, Policy
 from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.decoding import list_pages
+from kubefolio.support.errors import KubefolioError, PublishError
 
 OnLog = Callable[[int, str], None]
 """Called with level and text of each log line."""

@@ -5,8 +5,8 @@ from typing import Annotated
 
 import msgspec
 
-from kubefolio.core.conversion import checked_by
 from kubefolio.facts.editions import AliasedImage, Name, Private
+from kubefolio.support.conversion import checked_by
 
 _NAME = re.compile(r"[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?")
 

@@ -6,9 +6,9 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.editions import Name, Public
 from kubefolio.facts.kinship import GENERAL_CHARTS, RUNTIMES, is_collection, is_component
+from kubefolio.support.frozen import frozen
 
 WORKLOADS = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Rollout", "DeploymentConfig", "CronJob"})
 """A Job or a Pod alone is a task, not an application."""

@@ -5,7 +5,7 @@ import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 
-from kubefolio.core.files import read_if_there
+from kubefolio.support.files import read_if_there
 
 LineSums = Mapping[str, Sequence[int]]
 """All that 1.7.0 kept of docs/: the sorted checksums of a private page's lines, by its path. Other files have none."""

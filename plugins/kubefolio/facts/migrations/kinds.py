@@ -6,10 +6,10 @@ from typing import Any
 
 from msgspec import structs
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import NOT_RECORDED, Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
+from kubefolio.support.language import Message
 
 _WITHOUT_CRD = re.compile(r"[^.]*|(?!externaldns)([^.]+|rbac\.authorization|[^.]+\.(apiserver|metrics))\.k8s\.io")
 """Built-in and aggregated API groups, such as `apps`, `networking.k8s.io` and `metrics.k8s.io`."""

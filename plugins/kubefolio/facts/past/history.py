@@ -20,12 +20,12 @@ from typing import Annotated, Any, Literal, NamedTuple
 
 import msgspec
 
-from kubefolio.core.language import tr
-from kubefolio.core.versions import find_direction
 from kubefolio.facts.image import COMMIT
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.software import plain
 from kubefolio.facts.track_record import withhold_recorded
+from kubefolio.support.language import tr
+from kubefolio.support.versions import find_direction
 
 SCHEMA = 7
 """Version of the format, in the first line. Up to 1.0.0 there was none; 4 and 5 add to 3, 6 adds IDs, and 7 gaps."""

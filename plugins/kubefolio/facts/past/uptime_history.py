@@ -18,7 +18,6 @@ from datetime import UTC, datetime
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import NOT_RECORDED, Missing, Reading
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
@@ -38,6 +37,7 @@ from kubefolio.facts.uptime import (
     split,
     time_of,
 )
+from kubefolio.support.frozen import frozen
 
 _HOSTS = " hosts"
 _ROLES = " roles"

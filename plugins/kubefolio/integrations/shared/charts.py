@@ -3,10 +3,10 @@
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.dependencies import ClassKind, DeclaredClass, Offer
 from kubefolio.facts.details import StartSecret
 from kubefolio.facts.values import Body, dotted, string
+from kubefolio.support.frozen import frozen
 
 DEFAULT_CLASS = ""
 """The name of the class that objects get if they name none."""

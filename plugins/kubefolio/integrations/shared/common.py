@@ -11,7 +11,6 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import NOT_STATED, Resources
 from kubefolio.facts.merge import FACT_TYPES
@@ -31,6 +30,7 @@ from kubefolio.integrations.shared.decode import (
     pairs,
 )
 from kubefolio.integrations.shared.maker_labels import read_maker
+from kubefolio.support.language import Message
 
 LABELS = "metadata.labels"
 SCRAPE = "metadata.annotations[prometheus.io/scrape]"

@@ -14,8 +14,8 @@ from functools import lru_cache
 from itertools import product
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
 
 _SHORTHANDS = {
     "@hourly": "0 * * * *",

@@ -14,8 +14,8 @@ from typing import Any, get_args, get_origin, get_type_hints
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Untrusted
+from kubefolio.support.frozen import frozen
 
 Text = Untrusted
 EACH = "[]"

@@ -5,7 +5,6 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Namespaced
 from kubefolio.facts.exposure import Backend, Clients, EntranceKind, Hop, Zone
 from kubefolio.facts.factset import FactSet, once
@@ -15,6 +14,7 @@ from kubefolio.facts.network import ListenerSet, Route, Service
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.proxies import PRODUCT
+from kubefolio.support.frozen import frozen
 
 _HTTPS_PORT = 443
 WEB_PORTS = frozenset({80, _HTTPS_PORT})

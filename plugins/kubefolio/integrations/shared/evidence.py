@@ -8,12 +8,12 @@ from typing import Self
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.backups import Destination, Store
 from kubefolio.facts.base import Missing, Namespaced, Untrusted
 from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.integrations.shared.common import SelectorWire, selector
 from kubefolio.integrations.shared.cron import STANDARD, Dialect
+from kubefolio.support.frozen import frozen
 
 ClaimKey = tuple[str, str]
 """Namespace and name of a volume claim."""

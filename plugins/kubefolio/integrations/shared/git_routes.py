@@ -2,10 +2,10 @@
 
 from collections.abc import Callable, Iterable
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.network import Backend
 from kubefolio.facts.routing import RouteRule
 from kubefolio.facts.values import Body, string, text
+from kubefolio.support.frozen import frozen
 
 
 @frozen

@@ -1,7 +1,7 @@
 """What storage systems tell about the nodes that a volume needs."""
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.workloads import Workload
+from kubefolio.support.frozen import frozen
 
 
 @frozen

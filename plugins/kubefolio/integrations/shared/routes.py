@@ -5,12 +5,12 @@ from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
-from kubefolio.core.language import mark
 from kubefolio.facts.details import ConfigUse
 from kubefolio.facts.network import Backend
 from kubefolio.facts.routing import PathMatch, Target
 from kubefolio.integrations.shared.common import ConditionWire
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant
+from kubefolio.support.language import mark
 
 NAMESPACE = "metadata.namespace"
 ROUTE: dict[str, str | Conversion] = {

@@ -2,10 +2,10 @@
 
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.workloads import Progress, Tracked
+from kubefolio.support.frozen import frozen
 
 HealthState = Literal[
     "node-down",

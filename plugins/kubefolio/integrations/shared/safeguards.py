@@ -3,8 +3,8 @@
 from datetime import datetime
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
+from kubefolio.support.frozen import frozen
 
 SafeguardKind = Literal["certificate", "sealed-secret", "vault", "decryption"]
 Mesh = Literal["", "Istio ambient", "Istio sidecar", "Linkerd"]

@@ -3,12 +3,12 @@
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.backups import Store
 from kubefolio.facts.details import Retention
 from kubefolio.integrations.shared.cron import STANDARD, Dialect
 from kubefolio.integrations.shared.decode import Conversion, Text, convert
 from kubefolio.integrations.shared.evidence import Reference
+from kubefolio.support.frozen import frozen
 
 
 @frozen

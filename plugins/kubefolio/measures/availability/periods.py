@@ -7,10 +7,10 @@ from datetime import date, datetime, timedelta
 from math import floor
 from typing import Protocol
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import Timeline
 from kubefolio.measures.base import DAY_MIN, Bounds
+from kubefolio.support.frozen import frozen
 
 SLACK_MIN = 5
 """Missing minutes that aren't worth a line on a page: a server restarts, a scrape is late."""

@@ -8,7 +8,6 @@ from math import inf
 from statistics import median_low
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import collect_origins
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
@@ -27,6 +26,7 @@ from kubefolio.facts.uptime import (
     subtract,
     time_of,
 )
+from kubefolio.support.arithmetic import exact_sum
 
 
 class Sums(NamedTuple):

@@ -7,14 +7,14 @@ from datetime import UTC, datetime, timedelta
 from functools import cached_property
 from itertools import pairwise, starmap
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES, NOT_A_SHARE, SEVERAL_SERIES, Query
 from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Watched, Window, merge_outages
 from kubefolio.measures.base import DAY_MIN
 from kubefolio.measures.promql import answer, known_answer, latest
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
 
 DAY_S = 86400
 _LONGEST_DAYS = 90

@@ -8,7 +8,6 @@ from datetime import UTC, datetime, time, timedelta
 
 import msgspec
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import NO_SERIES
@@ -32,6 +31,7 @@ from kubefolio.measures.availability.beginning import find_beginning, list_forme
 from kubefolio.measures.availability.periods import DAYS_SHOWN, SLACK_MIN, Day, Outage, Watched, Window, merge_outages
 from kubefolio.measures.coverage import is_young
 from kubefolio.measures.promql import find_result
+from kubefolio.support.arithmetic import exact_sum
 
 NOT_OBSERVED = Missing("there's no data for these days", "not-reported")
 _NOT_PROBED = Missing("no probe of its hosts is on record", "not-reported")

@@ -1,10 +1,10 @@
 """Say how much of a window was observed."""
 
-from kubefolio.core.language import tr
 from kubefolio.facts.uptime import DAY_MIN
 from kubefolio.measures.availability.periods import SLACK_MIN, Window
 from kubefolio.measures.base import describe_minutes, format_bounds
 from kubefolio.measures.coverage import COVERED, describe_age, describe_gap, describe_part
+from kubefolio.support.language import tr
 
 
 def describe_observed(window: Window) -> str:

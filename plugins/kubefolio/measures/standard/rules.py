@@ -4,8 +4,6 @@ from collections.abc import Callable, Iterable, Mapping
 from functools import cached_property, partial
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Cause, Missing, attempt, need
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.factset import FactSet
@@ -17,6 +15,8 @@ from kubefolio.model.applications import Application
 from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.system_namespaces import name_of_default_namespace
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, trn
 
 Outcome = Literal["pass", "fail", "exempt", "unknown", "none"]
 """unknown: it needs something that wasn't read; none: there's nothing to check."""

@@ -7,8 +7,6 @@ from functools import cached_property
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import Message, current_language
 from kubefolio.facts.base import UNREAD, Missing, NotReadError, Origins, Partial, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
@@ -19,6 +17,8 @@ from kubefolio.measures.standard.settings import Standard, Thresholds
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.status.partial_look import find_unread_workload
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import Message, current_language
 
 COUNTED: tuple[Outcome, ...] = ("pass", "fail")
 """Only these count for a share."""

@@ -7,8 +7,8 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.owner_file import OwnerFile, read_owner_file, suggest
+from kubefolio.support.frozen import frozen
+from kubefolio.support.owner_file import OwnerFile, read_owner_file, suggest
 
 Amount = Literal["cpu", "memory", "ephemeral-storage"]
 

@@ -6,13 +6,13 @@ from datetime import datetime, timedelta
 from itertools import pairwise
 from typing import NamedTuple
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.evidence import BackupCopy, ClaimKey
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.verdict import Shown
+from kubefolio.support.frozen import frozen
 
 
 class Gap(NamedTuple):

@@ -18,7 +18,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.backups import Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
@@ -40,6 +39,7 @@ from kubefolio.integrations.shared.evidence import (
 from kubefolio.integrations.shared.schedules import are_all_paused
 from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
+from kubefolio.support.frozen import frozen
 
 __all__ = [
     "BackupAnswer",

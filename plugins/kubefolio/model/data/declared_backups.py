@@ -14,7 +14,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from kubefolio.core.language import tr
 from kubefolio.facts.backups import EXPORT_JOB, CopyMethod, DeclaredBackup, Trait, VolumeTraits
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import list_nearest
@@ -26,6 +25,7 @@ from kubefolio.facts.stores import POSTGRESQL, STORES
 from kubefolio.integrations.shared.evidence import is_included
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import group_by_cluster
+from kubefolio.support.language import tr
 
 _DUMPED = tuple(re.compile(store.dump_words) for store in STORES if store.dump_words)
 """For each kind of database, the words found in its name and in its dump tool's: `pg` in `pg_dump`."""

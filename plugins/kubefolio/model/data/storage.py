@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from datetime import datetime
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -15,6 +14,7 @@ from kubefolio.integrations.shared.evidence import NodeDisks, Redundancy, Storag
 from kubefolio.model.data.backups import BackupAnswer, BackupCopy, find_backups
 from kubefolio.model.data.file_systems import ByClaim, find_shared_claims, has_own_size
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
+from kubefolio.support.frozen import frozen
 
 _NO_ANSWER = BackupAnswer()
 _NOT_JUDGED = NotKnown(NOT_RECORDED)

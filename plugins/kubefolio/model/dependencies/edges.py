@@ -3,12 +3,12 @@
 from collections.abc import Container
 from typing import Literal, TypeAlias, get_args
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.dependencies import Rule
 from kubefolio.facts.factset import FactSet
 from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.model.applications import Application, applications
 from kubefolio.model.ownership import Key
+from kubefolio.support.frozen import frozen
 
 Kind = Literal["database", "cache", "sign-in", "application", "storage", "gateway"]
 KINDS: tuple[Kind, ...] = get_args(Kind)

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Literal, NamedTuple
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.delivery import ApplicationSource, GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
@@ -21,6 +20,7 @@ from kubefolio.model.dependencies.secret_supply import list_supplies
 from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.ownership import identify
+from kubefolio.support.frozen import frozen
 
 SecretKeeper = Literal["sealed-secrets", "sops", "external-secrets"]
 _NEEDED_TO_START: tuple[Kind, ...] = ("storage", "database", "cache")

@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator, Mapping
 from functools import cached_property, partial
 from itertools import chain, islice
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.factset import FactSet, forget_results, once
 from kubefolio.facts.failure import Advice, Holdout, Remedy, Step, Toll
@@ -25,6 +24,7 @@ from kubefolio.model.failure.remedies import FOR_LACK_OF_ROOM, Applied
 from kubefolio.model.failure.replicas import DOWN, group_replicas
 from kubefolio.model.failure.volumes import find_claims, locate_replicas
 from kubefolio.model.ownership import Key
+from kubefolio.support.frozen import frozen
 
 _MAX_STEPS = 8
 _PODS_PER_STEP = 2_000

@@ -9,7 +9,6 @@ from typing import get_args
 
 from msgspec.structs import replace
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, Reading, Untrusted, attempt
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
@@ -26,6 +25,7 @@ from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modell
 from kubefolio.model.failure.software import may_replace_nodes
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
+from kubefolio.support.frozen import frozen
 
 REASONS: tuple[Reason, ...] = (*get_args(DownReason), *get_args(Doubt), "moves")
 """All reasons for what becomes of a pod after a node failure, from the worst to `moves`."""

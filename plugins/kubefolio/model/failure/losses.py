@@ -6,7 +6,6 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet, once
@@ -39,6 +38,7 @@ from kubefolio.model.failure.volumes import (
     locate_share_managers,
 )
 from kubefolio.model.ownership import Key, key_of
+from kubefolio.support.frozen import frozen
 
 Outcome = Literal["down", "affected", "unknown", "moves", "runs"]
 """What a failure does to an application. `affected`: its pods run or move, but a dependency stays down."""

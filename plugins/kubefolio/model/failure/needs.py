@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.exposure import Hop, Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -18,6 +17,7 @@ from kubefolio.model.failure.software import is_cluster_dns, is_tunnel
 from kubefolio.model.ownership import Key
 from kubefolio.model.status.gateways import PROXIES, index_proxies
 from kubefolio.model.system_namespaces import name_of_system_namespace
+from kubefolio.support.frozen import frozen
 
 _RESOLVERS = recognise_by_pods("dns", is_cluster_dns)
 _TUNNELS = recognise_by_pods("tunnel", is_tunnel)

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from kubefolio.core.frozen import frozen
 from kubefolio.model.failure.nodes import Demand, NodeSet, Room, list_positions
+from kubefolio.support.frozen import frozen
 
 _MAX_NODES = 4
 _MAX_RIVALS = 10

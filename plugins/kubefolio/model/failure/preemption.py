@@ -7,10 +7,10 @@ protects, then by priority, then the oldest.
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.scheduling import recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.failure.nodes import Demand, PodKey, count_demand
+from kubefolio.support.frozen import frozen
 
 
 def priority_of(pod: Pod) -> int:

@@ -7,8 +7,6 @@ from math import ceil
 
 from msgspec.structs import replace
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Namespaced, Untrusted, need
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
@@ -23,6 +21,8 @@ from kubefolio.model.failure.replicas import Replicas, group_replicas
 from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
 from kubefolio.model.failure.software import allows_replicas
 from kubefolio.model.ownership import Key, key_of
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
 
 FOR_LACK_OF_ROOM = ("room", "order", "eviction")
 _GIB = 2**30

@@ -7,7 +7,6 @@ from itertools import groupby
 from operator import attrgetter
 from typing import Literal, get_args
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.recognised import Role
@@ -18,6 +17,7 @@ from kubefolio.model.failure.daemons import StorageDaemons
 from kubefolio.model.failure.fates import rank
 from kubefolio.model.failure.software import find_quorum_rule
 from kubefolio.model.ownership import Key, key_of
+from kubefolio.support.frozen import frozen
 
 DOWN = frozenset(get_args(DownReason))
 ONE_ON_EACH_NODE = ("Node", "InstanceManager")

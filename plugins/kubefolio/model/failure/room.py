@@ -3,12 +3,12 @@
 from collections.abc import Container, Iterable
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
+from kubefolio.support.arithmetic import exact_sum
 
 
 class Amounts(NamedTuple):

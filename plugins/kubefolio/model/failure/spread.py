@@ -3,11 +3,11 @@
 from collections import Counter
 from collections.abc import Container
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.scheduling import PodRules, Spread, recorded
 from kubefolio.model.failure.affinity import Party
 from kubefolio.model.failure.contest import Replacement
 from kubefolio.model.failure.nodes import NodeIndex, NodeSet, PodKey, unite
+from kubefolio.support.frozen import frozen
 
 
 @frozen

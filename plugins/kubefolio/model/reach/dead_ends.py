@@ -6,7 +6,6 @@ from itertools import chain
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet, once
@@ -20,6 +19,7 @@ from kubefolio.integrations.shared.entrances import Attachment, Detachment
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.reach.wiring import Wiring, place_of
 from kubefolio.model.selection import index_pods, index_selected
+from kubefolio.support.language import mark
 
 NO_POD = Missing(mark("its Service selects no pod in this cluster"), "absent")
 _NO_TARGET = Missing(mark("its Service names a target port that its pods lack"), "absent")

@@ -7,8 +7,6 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.exposure import Backend, Hop, Way
 from kubefolio.facts.factset import FactSet
@@ -21,6 +19,8 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import FORWARDERS, cloudflare_tunnel
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, covers, is_placeholder, overlap
 from kubefolio.integrations.shared.entrances import Forwarder
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import Message, mark
 
 HIDDEN_RULES = mark("{tool} runs with rules that can't be read, and they may lead to any Service")
 SOME_TUNNEL = Missing(mark("a tunnel or a proxy may lead to any Service"), "undecidable")

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.reference import Address, Line, Moment, Term, Url
@@ -12,6 +11,7 @@ from kubefolio.facts.security import Certificate
 from kubefolio.model.reference.definition import Column, Listing, remark, show
 from kubefolio.model.reference.scope import Scope, Subject
 from kubefolio.model.reference.secrets import describe_used, index_uses
+from kubefolio.support.language import mark
 
 EXPIRED = remark(mark("expired"), audience="audit")
 NOT_READY = remark(mark("not ready"), audience="audit")

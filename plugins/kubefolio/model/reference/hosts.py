@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet
@@ -28,6 +27,7 @@ from kubefolio.model.reach.ports import widest
 from kubefolio.model.reach.tunnels import find_port, is_tunnelled, list_tunnels
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject
+from kubefolio.support.language import mark
 
 _WITHOUT_PAGES = re.compile("TCP|UDP|TLS|GRPC")
 """In the names of the kinds of routes that no browser is meant to open."""

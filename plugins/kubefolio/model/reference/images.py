@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from msgspec.structs import asdict, replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.reference import Amount, ApplicationId, ImageName, Line, Term
@@ -15,6 +14,7 @@ from kubefolio.model.guesses import has_guessed_version
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS, Runner
 from kubefolio.model.reference.scope import Scope, Subject
+from kubefolio.support.language import mark
 
 _WITHOUT_REPLICAS = ("Job", "CronJob", "Pod")
 

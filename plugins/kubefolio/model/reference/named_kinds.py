@@ -6,13 +6,13 @@ from collections.abc import Container, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from kubefolio.core.language import Message, mark
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import split_entry
 from kubefolio.facts.named_kinds import NamedKind, NamedObject
 from kubefolio.facts.reference import Line, Term
 from kubefolio.model.reference.definition import Column, Listing, remark, show
 from kubefolio.model.reference.scope import Scope, Subject
+from kubefolio.support.language import Message, mark
 
 _OUR_COLUMNS = ("name", "ready", "application", "namespace", "file")
 _VERBATIM = "{text}"

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from dataclasses import astuple, replace
 from typing import NamedTuple
 
-from kubefolio.core.language import mark
 from kubefolio.facts.backups import DeclaredSchedule
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -25,6 +24,7 @@ from kubefolio.model.reference.scope import Scope, Subject
 from kubefolio.model.reference.volumes import describe_store, index_claim_users
 from kubefolio.model.status.last_run import find_last_run
 from kubefolio.model.verdict import NotKnown
+from kubefolio.support.language import mark
 
 _COUNTS = {
     "last": mark("The last {0}"),

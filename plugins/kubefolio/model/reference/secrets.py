@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from typing import NamedTuple
 
-from kubefolio.core.language import mark
 from kubefolio.facts.details import ConfigUse, Purpose
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
@@ -23,6 +22,7 @@ from kubefolio.model.ownership import Key
 from kubefolio.model.reference.definition import Column, Listing, remark, say, show
 from kubefolio.model.reference.runners import RUNNER_FIELDS
 from kubefolio.model.reference.scope import GATEWAY_KINDS, Scope, Subject
+from kubefolio.support.language import mark
 
 _PURPOSES: Mapping[Purpose, str] = {
     "variables": mark("{0}, as variables"),

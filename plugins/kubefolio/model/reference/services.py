@@ -3,12 +3,12 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from kubefolio.core.language import mark
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
 from kubefolio.facts.reference import Address, Code, Line, Term
 from kubefolio.model.reference.definition import Column, Listing, remark, show
 from kubefolio.model.reference.scope import Scope, Subject
+from kubefolio.support.language import mark
 
 
 class _Entry(NamedTuple):

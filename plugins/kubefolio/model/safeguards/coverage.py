@@ -5,10 +5,10 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
+from kubefolio.support.frozen import frozen
 
 Found = Literal["works", "partly", "written", "unknown", "absent"]
 """A protection's state. `written`: set up, but not seen to work. `absent`: recommended, and known to be missing."""

@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import partial
 from itertools import starmap
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, NotReadError, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import check_complete, pick
@@ -17,6 +16,7 @@ from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
 from kubefolio.model.security.pod_groups import list_all_pod_groups, list_pod_groups, list_running_pods
 from kubefolio.model.security.workload_security import Protection
+from kubefolio.support.frozen import frozen
 
 _ROUTERS = {
     "http_routes": "Gateway API",

@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 from functools import cached_property
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing, need
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
@@ -12,6 +11,7 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.safeguards import Membership, Mesh
 from kubefolio.model.security.pod_groups import list_running_pods
+from kubefolio.support.frozen import frozen
 
 
 @frozen

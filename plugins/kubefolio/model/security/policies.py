@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Cause, Missing, NotReadError, Untrusted
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
@@ -16,6 +15,7 @@ from kubefolio.integrations.cilium import ACCOUNT_KEY
 from kubefolio.model.cni import has_unread_policies
 from kubefolio.model.platform import platform
 from kubefolio.model.security.pod_groups import list_running_pods
+from kubefolio.support.frozen import frozen
 
 Labels = Mapping[Untrusted, Untrusted]
 

@@ -4,8 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark
 from kubefolio.facts.base import Missing
 from kubefolio.facts.delivery import ApplicationSet, GitopsApplication
 from kubefolio.facts.factset import FactSet
@@ -19,6 +17,8 @@ from kubefolio.model.ownership import identify, index_deliveries, key_of
 from kubefolio.model.status.plain_manifests import find_manifests
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.model.version import EXACT, list_charts
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark
 
 NO_CONTROLLER = NotKnown(Missing(mark("no GitOps controller was seen to deploy it"), "not-reported"))
 _NO_TAG_IN_GIT = NotKnown(Missing(mark("Git names no version of its main image"), "not-reported"))

@@ -5,7 +5,6 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import get_args
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.workloads import Pod, Workload
@@ -14,6 +13,7 @@ from kubefolio.integrations.shared.running import HealthState, PodOwner
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
 from kubefolio.model.status.recurring import is_evicted_repeatedly, is_in_crash_loop, is_overdue
+from kubefolio.support.frozen import frozen
 
 STARTING = frozenset({"", "ContainerCreating", "PodInitializing", "SchedulingGated"})
 """Normal reasons for a pod that isn't ready."""

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from typing import Literal, NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import PARTIAL
 from kubefolio.facts.merge import seen
@@ -11,6 +10,7 @@ from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application
 from kubefolio.model.system_namespaces import is_of_platform
+from kubefolio.support.arithmetic import exact_sum
 
 
 class CurrentUsage(NamedTuple):

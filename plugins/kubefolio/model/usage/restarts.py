@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Series
 from kubefolio.facts.workloads import Pod
+from kubefolio.support.arithmetic import exact_sum
 
 _WEEK = timedelta(days=7)
 _STEP = timedelta(hours=4)

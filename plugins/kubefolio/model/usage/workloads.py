@@ -12,7 +12,6 @@ from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from operator import attrgetter
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, QueryResult, Series
@@ -21,6 +20,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.usage.nodes import is_current
 from kubefolio.model.usage.pods import CurrentUsage, list_running, list_silent_nodes
+from kubefolio.support.arithmetic import exact_sum
 
 KINDS = {
     "deployment": ("Deployment", "Rollout"),  # both are known by their ReplicaSets

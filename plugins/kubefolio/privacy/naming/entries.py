@@ -7,13 +7,13 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from itertools import filterfalse
 
-from kubefolio.core.frozen import frozen
 from kubefolio.model.grouping.lineage import Descent
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.known import Found
 from kubefolio.privacy.naming.keys import as_listed, key_of, list_key_runs, name_image
 from kubefolio.privacy.naming.vocabulary import GENERATED
+from kubefolio.support.frozen import frozen
 
 Place = tuple[str, str]
 """The namespace and the name of an application."""

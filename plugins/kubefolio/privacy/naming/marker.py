@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, partial
 from itertools import accumulate
 
-from kubefolio.core.frozen import frozen
 from kubefolio.privacy.aliases import ALIAS, Aliases
 from kubefolio.privacy.columns import LONGEST_PRIVATE
 from kubefolio.privacy.known import is_distinctive
@@ -14,6 +13,7 @@ from kubefolio.privacy.naming.keys import KEY, WORD, key_of, list_key_runs, reme
 from kubefolio.privacy.naming.verdicts import Verdicts
 from kubefolio.privacy.naming.vocabulary import Vocabulary, is_api_group
 from kubefolio.privacy.spans import Span, blank
+from kubefolio.support.frozen import frozen
 
 KIND = re.compile(
     r"^(?:Application|ApplicationSet|Kustomization|HelmRelease|ResourceSet|FluxInstance|ClusterIssuer|Issuer)/"

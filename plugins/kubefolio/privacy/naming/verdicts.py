@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import cached_property
 from itertools import accumulate, filterfalse
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.image import parse_image
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import FILE, Decisions
@@ -15,6 +14,7 @@ from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, is_distinctiv
 from kubefolio.privacy.naming.entries import Entries, Place
 from kubefolio.privacy.naming.keys import key_of, list_key_runs, name_image, name_repository
 from kubefolio.privacy.naming.vocabulary import Vocabulary, everyday_namespaces, ordinary
+from kubefolio.support.frozen import frozen
 
 _Parts = dict[str, tuple[str, ...]]
 """Names, each with the keys of its parts that nobody else has."""

@@ -4,13 +4,13 @@ import re
 from collections.abc import Callable, Collection, Mapping
 from functools import cache, cached_property
 
-from kubefolio.core.files import package_path
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.software import list_publishers
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.hosts import LISTS, WELL_KNOWN
 from kubefolio.privacy.naming.keys import key_of, remember_recent, split_key
+from kubefolio.support.files import package_path
+from kubefolio.support.frozen import frozen
 
 GENERATED = ("pods.name", "jobs.name")
 """The fields whose names Kubernetes makes up."""

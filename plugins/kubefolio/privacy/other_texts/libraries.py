@@ -3,10 +3,10 @@
 import re
 from functools import cache
 
-from kubefolio.core.mermaid import LIBRARY, read_mermaid
 from kubefolio.privacy.as_read import is_search_index
 from kubefolio.privacy.known import KnownIndex, KnownValue
 from kubefolio.privacy.shipped import read_page_sources, read_styles_and_scripts
+from kubefolio.support.mermaid import LIBRARY, read_mermaid
 
 _CODE_FILE = re.compile(r"\.(?:[cm]?js|css)(?:\.map)?(?:\.gz|\.br)?$")
 _CODE_SIGN = re.compile(rb"\) ?\{|=>|\}\.")

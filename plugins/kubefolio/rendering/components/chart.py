@@ -18,12 +18,12 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import current_language, localise, tr
 from kubefolio.facts.metrics import Point
 from kubefolio.measures.base import Unit, format_value, is_upper_bound
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.encode import encode, fill, format_day, keep_hyphenated
 from kubefolio.rendering.components.usage import qualify
+from kubefolio.support.language import current_language, localise, tr
 
 WEEK = timedelta(days=7)
 _DAY_S = 86400

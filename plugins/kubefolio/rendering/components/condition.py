@@ -6,8 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application, is_switched_off, may_have_dead_end
 from kubefolio.model.status.drift import NO_CONTROLLER
@@ -16,6 +14,8 @@ from kubefolio.model.verdict import NotKnown
 from kubefolio.rendering.components.drift import list_differences
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.tone import State, Tone
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 PULLING = (mark("Can't pull its image"), mark("can't pull its image"))
 STARTING = (mark("Can't start"), mark("can't start"))

@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from kubefolio.claims import Verdict
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
+from kubefolio.support.language import Message
 
 NO_DATA = Message("there's no data for it")
 _PARTLY_READ = Message("only a part of its data is known")

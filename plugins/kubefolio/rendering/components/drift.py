@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.model.applications import Application
 from kubefolio.model.status.drift import Mismatch
 from kubefolio.model.verdict import NotKnown
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 
 @frozen

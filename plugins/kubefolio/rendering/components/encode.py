@@ -10,9 +10,9 @@ from functools import lru_cache
 
 from markupsafe import Markup, escape
 
-from kubefolio.core.language import day_and_month, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.measures.base import Measurement
+from kubefolio.support.language import day_and_month, tr, tr_known, trn
 
 MAX_CHARACTERS = 500
 """Longer text is cut, with an ellipsis."""

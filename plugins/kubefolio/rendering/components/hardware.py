@@ -7,7 +7,7 @@ from typing import Annotated, NamedTuple
 
 import msgspec
 
-from kubefolio.core.language import current_language, format_number
+from kubefolio.support.language import current_language, format_number
 
 
 class Device(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

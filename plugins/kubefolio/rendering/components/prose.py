@@ -10,14 +10,14 @@ import yaml
 from jinja2 import StrictUndefined
 from markupsafe import Markup
 
-from kubefolio.core.errors import PageError
-from kubefolio.core.language import tr
-from kubefolio.core.owner_file import suggest
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import Measurement
 from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.masking import MaskedText, hide_tags, mask
+from kubefolio.support.errors import PageError
+from kubefolio.support.language import tr
+from kubefolio.support.owner_file import suggest
 
 _CHECK_FIRST = "Check it first with {% if … %}"
 

@@ -9,12 +9,12 @@ from itertools import pairwise
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.past.history import State
 from kubefolio.measures.base import Measurement, Unit, format_value
 from kubefolio.rendering.components.encode import encode, fill, format_day
+from kubefolio.support.language import tr
 
 HEIGHT, EDGE = 30, 2
 """Height of the drawing in its own units, and its margin above and below the line."""

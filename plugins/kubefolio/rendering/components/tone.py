@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr_state
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr_state
 
 Tone = Literal["good", "warn", "bad", "quiet"]
 

@@ -2,12 +2,12 @@
 
 from markupsafe import Markup
 
-from kubefolio.core.language import mark, tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Unread, UnreadKind
 from kubefolio.model.declared import list_unread
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.support.language import mark, tr
 
 MAX_PLACES = 2
 _SENTENCES: dict[UnreadKind, str] = {

@@ -8,8 +8,6 @@ from functools import cached_property
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import missing_workloads
@@ -21,6 +19,8 @@ from kubefolio.model.applications import Application
 from kubefolio.model.usage.pods import PodMeter
 from kubefolio.model.usage.workloads import index_owners, sum_workloads
 from kubefolio.rendering.components.sparkline import draw_sparkline
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known
 
 USES: tuple[tuple[str, str, Unit], ...] = (
     ("workload.cpu", mark("CPU"), "cores"),

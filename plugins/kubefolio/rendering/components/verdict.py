@@ -8,13 +8,13 @@ from markupsafe import Markup
 
 from kubefolio.claims import Outcome, Verdict, results
 from kubefolio.claims.expectation import parse_amount, parse_terms
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, SourceName
 from kubefolio.measures import Measurement
 from kubefolio.measures.base import format_threshold
 from kubefolio.rendering.components.encode import encode, fill, printable, sentence
 from kubefolio.rendering.components.links import EVIDENCE, relative
 from kubefolio.rendering.components.tone import State, Tone
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 WORDS: dict[Outcome, tuple[str, Tone]] = {
     "holds": (mark("Met"), "good"),

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from kubefolio.core.language import tr
 from kubefolio.model.applications import Application
 from kubefolio.model.version import find_own_chart
 from kubefolio.privacy.aliases import ALIAS
+from kubefolio.support.language import tr
 
 _NUMBERED = re.compile(r"[^$]*\d[^$]*")
 """A version or a range, but not `*` or a variable."""

@@ -3,13 +3,13 @@
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import need
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import format_applications, has_route_or_address, name_place, place_applications
+from kubefolio.support.language import tr, trn
 
 
 def count_behind(world: World, ways_in: Sequence[tuple[list[Box], list[Application]]]) -> Iterator[list[Box]]:

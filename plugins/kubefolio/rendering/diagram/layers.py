@@ -4,8 +4,8 @@ from collections import defaultdict
 from dataclasses import replace
 from typing import Literal, NamedTuple
 
-from kubefolio.core.language import tr
 from kubefolio.rendering.diagram.text import Box, Diagram
+from kubefolio.support.language import tr
 
 _Kind = Literal["ways", "uses", "boxes", "nodes"]
 

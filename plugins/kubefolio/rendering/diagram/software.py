@@ -4,8 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from kubefolio.core.language import mark, tr_known
-from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import need
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
@@ -18,6 +16,8 @@ from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_more
+from kubefolio.support.language import mark, tr_known
+from kubefolio.support.versions import shorten_version
 
 CLOUDFLARE = "Cloudflare Tunnel"
 _MAX_IN_LAYER = 10

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
-from kubefolio.core.terminal import plain
 from kubefolio.model.applications import Application
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
+from kubefolio.support.terminal import plain
 
 _SHAPES = {"plain": '["{}"]', "outside": '(["{}"])', "store": '[("{}")]', "node": '["{}"]'}
 _STYLES = {

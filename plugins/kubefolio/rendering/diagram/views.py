@@ -8,8 +8,6 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import replace
 from functools import partial
 
-from kubefolio.core.language import format_number, tr, trn
-from kubefolio.core.versions import shorten_version
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
@@ -28,6 +26,8 @@ from kubefolio.rendering.pages.base import World, find_kubernetes_version
 from kubefolio.rendering.pages.exposure import format_applications
 from kubefolio.rendering.pages.parts import describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
+from kubefolio.support.language import format_number, tr, trn
+from kubefolio.support.versions import shorten_version
 
 VIEWS = ("ways", "nodes", "stack")
 _MAX_BOXES = 15

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from kubefolio.core.language import tr
 from kubefolio.facts.exposure import ZONES, Hop, Way, Zone
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.evidence import is_tunnel_hop
@@ -15,6 +14,7 @@ from kubefolio.rendering.diagram.software import CLOUDFLARE
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import name_door, name_zone
+from kubefolio.support.language import tr
 
 
 class Path(NamedTuple):

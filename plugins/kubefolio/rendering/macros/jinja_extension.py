@@ -15,11 +15,11 @@ from jinja2.filters import FILTERS, make_attrgetter
 from jinja2.runtime import Context
 from jinja2.tests import TESTS
 
-from kubefolio.core.errors import PageError
-from kubefolio.core.language import ENGLISH, tr_known, use_language
 from kubefolio.facts.base import PENDING, UNREAD
 from kubefolio.rendering.components.masking import HIDDEN_TAG, MaskedText, adopt, mask, unmask
 from kubefolio.rendering.components.prose import BUILT_IN, Flag, Printed, Unread, as_data
+from kubefolio.support.errors import PageError
+from kubefolio.support.language import ENGLISH, tr_known, use_language
 
 LANGUAGE_VARIABLE = "kubefolio_language"
 WITHHELD_VARIABLE = "kubefolio_is_withheld"

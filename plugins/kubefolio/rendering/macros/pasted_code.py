@@ -32,8 +32,8 @@ from jinja2.ext import Extension
 from jinja2.idtracking import symbols_for_node
 from jinja2.runtime import Context
 
-from kubefolio.core.page_text import blank_code, list_code_ends
 from kubefolio.rendering.components.masking import hide_tags, mask
+from kubefolio.support.page_text import blank_code, list_code_ends
 
 _OUR_MACROS = ("claim", "measure", "portfolio")
 _BUILT_IN = {"config", "context", "environment", "files", "filters", "git", "macros", "navigation", "now", "page"}

@@ -9,8 +9,6 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.core.errors import PageError
-from kubefolio.core.language import use_language
 from kubefolio.facts.base import Missing
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
@@ -26,6 +24,8 @@ from kubefolio.rendering.components.prose import Printed, Unread
 from kubefolio.rendering.pages.applications.record import Record, find_record
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.support.errors import PageError
+from kubefolio.support.language import use_language
 
 
 def wrap_facts(cluster: Cluster, site: Site, page: Callable[[], str]) -> Printed:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, list_apart, list_exposed_apart
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.pages.parts import name_first
+from kubefolio.support.language import tr, trn
 
 _MAX_NAMED = 3
 

@@ -1,8 +1,8 @@
 """The words for what a failed node does to an application."""
 
-from kubefolio.core.language import mark
 from kubefolio.facts.scheduling import Reason
 from kubefolio.model.failure.losses import Outcome
+from kubefolio.support.language import mark
 
 OUTCOMES: dict[Outcome, str] = {
     "down": mark("Stays down"),

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.core.files import write_whole
+from kubefolio.support.files import write_whole
 
 OUR_MARK = b"---\ngenerated: kubefolio\n"
 """First bytes of every generated page, which hand-written pages don't have."""

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.grouping.miscounts import list_rival_folders, list_undecided, list_without_folder
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.pages.parts import name_first
+from kubefolio.support.language import tr
 
 _MAX_NAMED = 14
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.measures.base import format_value, total
 from kubefolio.model.applications import Application
+from kubefolio.support.language import tr, trn
 
 
 class Note(NamedTuple):

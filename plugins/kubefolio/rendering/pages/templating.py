@@ -15,9 +15,9 @@ from functools import cache
 from jinja2 import Environment, Template
 from markupsafe import Markup
 
-from kubefolio.core.files import package_path
 from kubefolio.rendering.template_compiler import JoinedLines
 from kubefolio.rendering.templates import environment
+from kubefolio.support.files import package_path
 
 
 @cache

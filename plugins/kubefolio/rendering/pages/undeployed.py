@@ -7,13 +7,13 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.repository import UndeployedFolder
 from kubefolio.model.declared import list_undeployed
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import DATA, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import name_first
+from kubefolio.support.language import tr, trn
 
 _MAX_NAMED = 10
 _MAX_CONTENTS = 4

@@ -6,13 +6,13 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from kubefolio.core.language import mark, tr
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import Kind
 from kubefolio.rendering.components.encode import encode, fill, sentence
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.language import mark, tr
 
 _KINDS: Mapping[Kind, str] = {
     "database": mark("Database"),

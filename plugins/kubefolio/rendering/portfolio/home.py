@@ -8,8 +8,6 @@ from datetime import date
 from functools import partial
 
 from kubefolio.claims import Verdict
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.kinship import ALIASED
 from kubefolio.facts.measure_name import parse_measure_name
@@ -25,6 +23,8 @@ from kubefolio.rendering.components.verdict import evidence_of, format_target, i
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
 from kubefolio.rendering.portfolio.profile import Profile, Target
 from kubefolio.rendering.portfolio.projects import FindPage, Project, Status, read_status
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, mark, tr, tr_known, trn
 
 MAX_TARGETS = 4
 """Targets at the top of the home page."""

@@ -8,14 +8,14 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import day_and_month, tr, tr_known
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.incident_events import (
     LEAST,
     Outages,
 )
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import day_and_month, tr, tr_known
 
 AROUND = timedelta(minutes=30)
 """Time shown before and after an outage."""

@@ -8,14 +8,14 @@ from datetime import UTC, date, datetime, timedelta
 
 from babel.lists import format_list
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import current_language, tr, tr_known, trn
 from kubefolio.facts.past.history import History
 from kubefolio.measures.availability import Objective, Outage
 from kubefolio.measures.base import describe_minutes
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.changes import shorten
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import current_language, tr, tr_known, trn
 
 NEAR = timedelta(days=40)
 """Longest time between two recorded states for a version change to be shown."""

@@ -15,12 +15,6 @@ from markupsafe import Markup
 from kubefolio.claims import Ledger, check_claims
 from kubefolio.claims.expectation import assume_minimum
 from kubefolio.claims.ledger import Claim, Place
-from kubefolio.core.errors import PageError
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import current_language, day_and_month, month, tr, tr_known
-from kubefolio.core.spelling import read_time
-from kubefolio.core.text import Mistake, TextError, naming
-from kubefolio.core.yaml_nodes import child, line_of
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.availability import Objective, read_window
 from kubefolio.measures.base import describe_minutes
@@ -41,6 +35,12 @@ from kubefolio.rendering.portfolio.incident_events import (
     list_events,
 )
 from kubefolio.rendering.portfolio.projects import parse_front
+from kubefolio.support.errors import PageError
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import current_language, day_and_month, month, tr, tr_known
+from kubefolio.support.spelling import read_time
+from kubefolio.support.text import Mistake, TextError, naming
+from kubefolio.support.yaml_nodes import child, line_of
 
 _ONLY_TIME = re.compile(r"\d\d?:")
 

@@ -8,9 +8,9 @@ from functools import lru_cache
 
 from PIL import Image, ImageDraw, ImageFont
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.files import package_path
 from kubefolio.facts.network import Zone
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.files import package_path
 
 WIDTH = 1200
 HEIGHT = 630

@@ -3,7 +3,7 @@
 from io import BytesIO
 from pathlib import Path
 
-from kubefolio.core.files import write_whole
+from kubefolio.support.files import write_whole
 
 _WIDTH, _HEIGHT = 960, 1040
 """Twice the size in which pages show it, for sharp screens."""

@@ -9,19 +9,19 @@ from typing import Any, TypeVar
 import msgspec
 import yaml
 
-from kubefolio.core.conversion import convert
-from kubefolio.core.errors import PageError
-from kubefolio.core.front_matter import find_misspelt
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
-from kubefolio.core.text import TextError, naming
-from kubefolio.core.yaml_nodes import find_repeated
 from kubefolio.facts.base import Missing
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.conversion import convert
+from kubefolio.support.errors import PageError
+from kubefolio.support.front_matter import find_misspelt
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, trn
+from kubefolio.support.text import TextError, naming
+from kubefolio.support.yaml_nodes import find_repeated
 
 T = TypeVar("T", bound=msgspec.Struct)
 

@@ -12,9 +12,6 @@ from urllib.parse import urlsplit
 
 from markupsafe import Markup
 
-from kubefolio.core.cache import keep_results
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.past.history import Change, History, describe
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import encode, fill
@@ -23,6 +20,9 @@ from kubefolio.rendering.components.links import DELIVERY
 from kubefolio.rendering.pages.exposure import format_applications, name_place, place_applications
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
+from kubefolio.support.cache import keep_results
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, trn
 
 FEED = "feed.xml"
 CARDS = "assets/cards/"

@@ -6,12 +6,6 @@ from typing import TypeVar
 
 import msgspec
 
-from kubefolio.core.conversion import convert
-from kubefolio.core.errors import PageError
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr_known, trn
-from kubefolio.core.owner_file import suggest
-from kubefolio.core.text import naming
 from kubefolio.facts.merge import seen
 from kubefolio.model.software import our_software, plain
 from kubefolio.rendering.components.links import relative
@@ -19,6 +13,12 @@ from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, PageLink
 from kubefolio.rendering.portfolio.track_record import describe_dates
+from kubefolio.support.conversion import convert
+from kubefolio.support.errors import PageError
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr_known, trn
+from kubefolio.support.owner_file import suggest
+from kubefolio.support.text import naming
 
 T = TypeVar("T")
 

@@ -20,8 +20,6 @@ from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
 from typing import NamedTuple
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import month, tr, tr_known, trn
 from kubefolio.facts.track_record import TrackRecord
 from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.software import our_software, plain
@@ -29,6 +27,8 @@ from kubefolio.model.track_record import Bar, Versions, find_track_record, list_
 from kubefolio.rendering.diagram.software import name_software
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.home import capitalise, spell
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import month, tr, tr_known, trn
 
 _MONTHS_AS_YEARS = 24
 _LABEL_STEPS = (1, 3, 6, 12, 24)

@@ -12,9 +12,9 @@ from typing import TypeVar
 import msgspec
 from markupsafe import Markup
 
-from kubefolio.core.errors import PageError
-from kubefolio.core.frozen import frozen
-from kubefolio.core.page_text import blank_comments, blank_todos
+from kubefolio.support.errors import PageError
+from kubefolio.support.frozen import frozen
+from kubefolio.support.page_text import blank_comments, blank_todos
 
 T = TypeVar("T", bound=msgspec.Struct)
 

@@ -7,12 +7,12 @@ import shlex
 from collections.abc import Mapping, Sequence
 from fnmatch import fnmatchcase
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.spelling import suggest, tidy
-from kubefolio.core.text import Mistake, TextError, line_at
 from kubefolio.model.reference import LISTINGS
 from kubefolio.rendering.diagram.views import VIEWS
 from kubefolio.rendering.reference.shown import list_titles
+from kubefolio.support.frozen import frozen
+from kubefolio.support.spelling import suggest, tidy
+from kubefolio.support.text import Mistake, TextError, line_at
 
 COLUMNS = {
     "applications": ("name", "purpose", "namespace", "version"),

@@ -11,8 +11,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from kubefolio.core.language import mark, tr, tr_known, trn
-from kubefolio.core.terminal import plain
 from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.merge import seen
 from kubefolio.measures.base import Unit, format_value
@@ -30,6 +28,8 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.readme.regions import Request
 from kubefolio.rendering.reference.shown import list_titles, open_lists
 from kubefolio.rendering.reference.wording import drop_repeats, word_line
+from kubefolio.support.language import mark, tr, tr_known, trn
+from kubefolio.support.terminal import plain
 
 Row = Mapping[str, str]
 """Column → text."""

@@ -6,7 +6,6 @@ from collections.abc import Iterable
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.reference import Url
 from kubefolio.model.applications import Application
 from kubefolio.model.guesses import has_guessed_exposure, has_guessed_version
@@ -21,6 +20,7 @@ from kubefolio.rendering.pages.search_terms import list_namespaces
 from kubefolio.rendering.reference.shown import has_lists, list_public_hosts, open_lists
 from kubefolio.rendering.reference.table import HtmlTable
 from kubefolio.rendering.reference.wording import find_link, render_value
+from kubefolio.support.language import tr, tr_known
 
 _MAX_URLS = 3
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.model.applications import Application
 from kubefolio.model.reference.definition import Listing
 from kubefolio.rendering.pages.parts import name_first
+from kubefolio.support.language import format_number, tr, tr_known
 
 _MAX_NAMESPACES = 8
 

@@ -12,7 +12,6 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Cause
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet, once
@@ -31,6 +30,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import name_first
 from kubefolio.rendering.reference.named_kinds import describe_omissions
 from kubefolio.rendering.reference.wording import word_line
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 COMMON_COLUMNS = {"application": mark("Application"), "namespace": mark("Namespace"), "file": mark("In Git")}
 """The columns that every list has besides its own, with their titles."""

@@ -8,13 +8,13 @@ from collections.abc import Sequence
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.reference import FOLDED, Amount, Cell, Moment, Row
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.rendering.reference.shown import ShownLists, list_titles
 from kubefolio.rendering.reference.wording import drop_repeats, render_line
+from kubefolio.support.language import tr, tr_known
 
 _MAX_LINES = 12
 _MAX_APPLICATIONS = 3

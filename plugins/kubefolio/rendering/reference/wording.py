@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator
 from datetime import UTC
 from urllib.parse import quote
 
-from kubefolio.core.language import day_and_month, localise, tr_known
 from kubefolio.facts.reference import (
     Address,
     Amount,
@@ -27,6 +26,7 @@ from kubefolio.rendering.components.encode import MAX_CHARACTERS, encode, format
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.exposure import name_zone
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.support.language import day_and_month, localise, tr_known
 
 _PLACEHOLDER = re.compile(r"\{([0-9])\}")
 _HOST = re.compile(r"[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?")

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
 
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.dependencies import Connection
 from kubefolio.facts.grouping.corrections import Split
@@ -62,6 +61,7 @@ from kubefolio.sources.gitops.follow import environments, flux
 from kubefolio.sources.gitops.follow.delivery import Delivery, Node, without_archives
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
+from kubefolio.support.errors import SourceError
 
 if TYPE_CHECKING:
     from kubefolio.sources.gitops.describe.named_kinds import CustomCounts

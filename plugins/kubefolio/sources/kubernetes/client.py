@@ -14,7 +14,6 @@ import msgspec
 import urllib3
 from urllib3 import HTTPHeaderDict
 
-from kubefolio.core.errors import SourceError
 from kubefolio.sources.http import Connection
 from kubefolio.sources.kubernetes import exec_plugin
 from kubefolio.sources.kubernetes.kubeconfig import (
@@ -26,6 +25,7 @@ from kubefolio.sources.kubernetes.kubeconfig import (
 )
 from kubefolio.sources.kubernetes.proxy import set_proxy
 from kubefolio.sources.options import Count, RequestSettings, Seconds, Text
+from kubefolio.support.errors import SourceError
 
 TOKEN_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/token")
 UNUSABLE = "the kubeconfig can't be used"

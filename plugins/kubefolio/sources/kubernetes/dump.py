@@ -17,8 +17,6 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.language import Message, mark
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NOT_IN_DUMP
@@ -32,6 +30,8 @@ from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS, KindIndex, is_of_one_namespace
 from kubefolio.sources.kubernetes.lists import describe_partial
 from kubefolio.sources.kubernetes.objects import Listing
+from kubefolio.support.errors import SourceError
+from kubefolio.support.language import Message, mark
 
 NO_VERSION = Missing(mark("the dump lacks the output of kubectl version"), "not-dumped")
 SOME_NAMESPACES = Missing(mark("the dump has only some namespaces"), "not-dumped")

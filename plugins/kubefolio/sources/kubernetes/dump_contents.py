@@ -10,9 +10,6 @@ from typing import NamedTuple, Protocol, TypedDict
 
 import msgspec
 
-from kubefolio.core.bounded_yaml import MAX_VALUES
-from kubefolio.core.errors import SourceError
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.cluster import ServerVersion
 from kubefolio.facts.values import Body, mapping, mappings, string
@@ -22,6 +19,9 @@ from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeErro
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDLE_OBJECTS, KindIndex
 from kubefolio.sources.kubernetes.dump_text import MAX_OBJECT_BYTES, Batch, decode_item, list_batches, refuse
 from kubefolio.sources.kubernetes.objects import parse_objects
+from kubefolio.support.bounded_yaml import MAX_VALUES
+from kubefolio.support.errors import SourceError
+from kubefolio.support.go_yaml import Plain
 
 _WAITING_BYTES = 1_000_000
 """Objects are parsed in groups of this size, in which replicas share their work and their memory."""

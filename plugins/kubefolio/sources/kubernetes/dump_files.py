@@ -13,11 +13,11 @@ from itertools import islice
 from pathlib import Path, PurePosixPath
 from typing import IO, NamedTuple, Self
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.go_yaml import Plain, decode
 from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
 from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches, read_text, refuse
+from kubefolio.support.errors import SourceError
+from kubefolio.support.go_yaml import Plain, decode
 
 SUFFIXES = (".yaml", ".yml", ".json")
 SAMPLED_FILES = 50

@@ -13,7 +13,6 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Origin, Reading, SkippedObject
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.factset import FactSet
@@ -22,6 +21,7 @@ from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.problems import UNREADABLE_DUMP
 from kubefolio.privacy.columns import LONGEST_PRIVATE, list_columns
 from kubefolio.sources.kubernetes.objects import Mended
+from kubefolio.support.errors import SourceError
 
 UNREADABLE = UNREADABLE_DUMP
 MAX_FILE_BYTES = 500_000_000

@@ -13,7 +13,6 @@ from typing import Protocol
 
 import msgspec
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.facts.kind_names import list_full_names, split_entry
@@ -26,6 +25,7 @@ from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, list_
 from kubefolio.sources.kubernetes.dump_text import Batch, decode_item
 from kubefolio.sources.kubernetes.named_objects import parse_row
 from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
+from kubefolio.support.language import Message
 
 _Type = tuple[str, str]
 """An API group and a Kind."""

@@ -5,11 +5,11 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.values import mapping, string
 from kubefolio.sources.kubernetes.dump_files import DumpFile, open_dump
 from kubefolio.sources.kubernetes.dump_limits import Allowance
 from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches
+from kubefolio.support.errors import SourceError
 
 _MARKS_OF_APPLYING = (
     "kubectl.kubernetes.io/last-applied-configuration",

@@ -17,7 +17,7 @@ from typing import Annotated, Any
 
 import msgspec
 
-from kubefolio.core.threads import wait_for
+from kubefolio.support.threads import wait_for
 
 FAILED = 1
 TOO_LATE = 124

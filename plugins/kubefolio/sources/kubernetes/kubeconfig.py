@@ -8,8 +8,8 @@ from typing import Any
 
 import yaml
 
-from kubefolio.core.errors import ProblemKind
-from kubefolio.core.frozen import frozen
+from kubefolio.support.errors import ProblemKind
+from kubefolio.support.frozen import frozen
 
 Entry = dict[str, Any]
 """The fields of a cluster, a user or a context."""

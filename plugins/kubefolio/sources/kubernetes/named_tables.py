@@ -13,7 +13,6 @@ from typing import Any, NamedTuple, Self
 import msgspec
 from urllib3 import HTTPHeaderDict
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, Origin, Reading, Untrusted
 from kubefolio.facts.cluster import CustomResourceDefinition
 from kubefolio.facts.kind_names import drop_version, is_full_name, list_full_names, split_entry
@@ -27,6 +26,7 @@ from kubefolio.sources.kubernetes.lists import Lister, describe, describe_restri
 from kubefolio.sources.kubernetes.named_objects import parse_row
 from kubefolio.sources.kubernetes.objects import ListMetaWire
 from kubefolio.sources.named_kinds import Spellings, Tally, label, list_warnings
+from kubefolio.support.language import Message
 
 _TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 _VERBS_OF_A_CRD = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"]

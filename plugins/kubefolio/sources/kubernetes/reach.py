@@ -7,13 +7,13 @@ from contextlib import suppress
 
 from msgspec import structs
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.threads import Pool
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.integrations import KINDS
 from kubefolio.sources.http import FetchError
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.sources.kubernetes.lists import Lister
+from kubefolio.support.errors import SourceError
+from kubefolio.support.threads import Pool
 
 _TOO_LATE = "no answer in time"
 

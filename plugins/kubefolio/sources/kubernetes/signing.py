@@ -10,9 +10,9 @@ from urllib.parse import urlsplit
 from urllib3 import HTTPHeaderDict
 from urllib3.exceptions import HTTPError
 
-from kubefolio.core.errors import SourceError
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
+from kubefolio.support.errors import SourceError
 
 EVERYWHERE = ("kubernetes.default.svc", "kubernetes.default.svc.cluster.local")
 

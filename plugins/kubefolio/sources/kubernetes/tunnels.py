@@ -12,8 +12,6 @@ import msgspec
 from msgspec import structs
 from urllib3 import PoolManager
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.threads import wait_for
 from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
@@ -22,6 +20,8 @@ from kubefolio.facts.routing import TunnelRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.sources.http import UNREADABLE, Connection, FetchError, Limits
+from kubefolio.support.frozen import frozen
+from kubefolio.support.threads import wait_for
 
 _FIELDS = ("deployments", "daemon_sets", "stateful_sets")
 _LIMITS = Limits(read_s=5, total_s=10, max_bytes=4 * 1024**2)

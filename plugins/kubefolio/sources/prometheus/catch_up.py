@@ -11,7 +11,6 @@ from math import ceil
 from statistics import median_low
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS
@@ -19,6 +18,7 @@ from kubefolio.facts.uptime import DAY_MIN, LOOKBACK_MIN, Span, Timeline, clip, 
 from kubefolio.integrations.shared.meters import Meter, RequestMetrics
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
 from kubefolio.sources.prometheus.store import Store
+from kubefolio.support.arithmetic import exact_sum
 
 TARGET = "instance, job, prometheus, prometheus_replica, replica"
 """The labels that tell the scrapes of processes apart."""

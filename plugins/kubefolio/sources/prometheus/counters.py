@@ -5,13 +5,13 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import HOUR_MIN, LOOKBACK_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
 from kubefolio.sources.prometheus.store import Store
 from kubefolio.sources.prometheus.wire import Labels
+from kubefolio.support.arithmetic import exact_sum
 
 _LABELS = ("group", "name", "type", "success")
 _RESULTS = Query("results", f"sum by ({', '.join(_LABELS)}) (gatus_results_total)", _LABELS)

@@ -6,8 +6,6 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.threads import wait_for
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.network import Service
@@ -16,6 +14,8 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings
 from kubefolio.sources.prometheus.proxy import ProxyError, reach_through_proxy
 from kubefolio.sources.prometheus.store import Store
+from kubefolio.support.frozen import frozen
+from kubefolio.support.threads import wait_for
 
 MOST_TRIED = 5
 TIMEOUT_S = 5.0

@@ -6,7 +6,6 @@ A long outage of Prometheus that ends with a reboot of all nodes looks like a po
 import math
 from collections.abc import Iterator, Sequence
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.promql_text import list_selectors
@@ -24,6 +23,7 @@ from kubefolio.facts.uptime import (
     time_of,
 )
 from kubefolio.sources.prometheus.store import Store
+from kubefolio.support.frozen import frozen
 
 MOST_GAPS = 100
 """So many are examined in one collection, the latest ones."""

@@ -6,7 +6,6 @@ from datetime import UTC, date, datetime, time
 from functools import cache
 from itertools import pairwise
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS
@@ -21,6 +20,7 @@ from kubefolio.sources.prometheus.catch_up import (
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
 from kubefolio.sources.prometheus.probes import parse_probe
 from kubefolio.sources.prometheus.requests import Gateway, ask_whole, ask_whole_minutes
+from kubefolio.support.arithmetic import exact_sum
 
 _FAILING_MIN = 30
 _MOST_ERRORS = 0.9

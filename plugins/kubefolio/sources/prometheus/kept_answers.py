@@ -12,9 +12,9 @@ from datetime import datetime, timedelta
 from hashlib import sha256
 from pathlib import Path
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.git_ignore import ignore_folder
 from kubefolio.facts.metrics import Point, Query
+from kubefolio.support.frozen import frozen
+from kubefolio.support.git_ignore import ignore_folder
 
 BLOCK_S = 4 * 3600
 """A period whose answer is kept begins and ends at a multiple of this."""

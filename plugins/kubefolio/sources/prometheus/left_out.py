@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.merge import seen
@@ -15,6 +14,7 @@ from kubefolio.facts.uptime import HostUptime, ProbeRole, Span, Timeline, clip, 
 from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
 from kubefolio.sources.prometheus.wire import Labels
+from kubefolio.support.arithmetic import exact_sum
 
 
 class LeftOut:

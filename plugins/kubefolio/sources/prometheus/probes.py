@@ -8,7 +8,6 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Zone
 from kubefolio.facts.factset import FactSet
@@ -18,6 +17,7 @@ from kubefolio.facts.problems import is_failure
 from kubefolio.facts.uptime import Role
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.sources.prometheus.wire import Labels
+from kubefolio.support.frozen import frozen
 
 _DOMAIN = re.compile(r"([a-z0-9-]+\.)+[a-z][a-z0-9-]+")
 _PRIVATE_SUFFIXES = (*LOCAL_DOMAINS, ".arpa", ".box", ".svc")

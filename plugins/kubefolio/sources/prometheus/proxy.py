@@ -6,14 +6,14 @@ from dataclasses import replace
 
 from urllib3 import HTTPHeaderDict
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.language import Message
-from kubefolio.core.threads import wait_for
 from kubefolio.sources.http import Connection, FetchError
 from kubefolio.sources.kubernetes import client as kubernetes_client
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings, connect
 from kubefolio.sources.prometheus.silence import Silence, is_unanswered, recall_silence
+from kubefolio.support.errors import SourceError
+from kubefolio.support.language import Message
+from kubefolio.support.threads import wait_for
 
 _SERVICE_URL = re.compile(
     r"(?P<scheme>https?)://(?P<name>[a-z0-9-]+)\.(?P<namespace>[a-z0-9-]+)\.svc(\.cluster\.local\.?)?"

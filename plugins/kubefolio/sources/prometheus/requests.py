@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, date, datetime, time, timedelta
 from functools import cache, partial
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
@@ -17,6 +16,7 @@ from kubefolio.integrations.shared.meters import Meter, RequestMetrics
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
 from kubefolio.sources.prometheus.store import QueryError, Store
 from kubefolio.sources.prometheus.streams import Stream, group_streams
+from kubefolio.support.arithmetic import exact_sum
 
 Backends = tuple[Backend, ...]
 

@@ -10,7 +10,6 @@ from itertools import chain
 
 from msgspec.structs import replace
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.metrics import NOT_A_SHARE, SEVERAL_SERIES, Point, Query, QueryResult, Series
 from kubefolio.facts.past.uptime_history import Memory
@@ -39,6 +38,7 @@ from kubefolio.sources.prometheus.services import Roster
 from kubefolio.sources.prometheus.store import QueryError, Store
 from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.sources.prometheus.witnesses import WITNESSED_MIN, Witnesses
+from kubefolio.support.arithmetic import exact_sum
 
 YEAR_MIN = 365 * DAY_MIN
 DETAIL_MIN = 90 * DAY_MIN

@@ -5,13 +5,13 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, 
 from datetime import UTC, date, datetime, time
 from functools import cache
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, Uptime, clip, combine, list_gaps, minute_of, time_of
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
 from kubefolio.sources.prometheus.requests import Gateway, ask_whole
 from kubefolio.sources.prometheus.streams import Stream
+from kubefolio.support.arithmetic import exact_sum
 
 _SLOT_MIN = 15
 _COMPARED_DAYS = 7

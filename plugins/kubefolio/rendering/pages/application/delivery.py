@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
-from kubefolio.core.language import tr
 from kubefolio.facts.delivery import REMOTE, RUNNING_KINDS, ApplicationSource, GitopsApplication
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.repository import Commit
@@ -24,6 +23,7 @@ from kubefolio.rendering.pages.application.storage import name_claim
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Detail, Note, describe_total_size, format_chart, name_namespace
 from kubefolio.rendering.pages.search_terms import list_namespaces, list_served_hosts
+from kubefolio.support.language import tr
 
 MAX_CHANGES = 6
 MAX_COMMITS = 2

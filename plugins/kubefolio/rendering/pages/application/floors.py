@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import Image, parse_image
 from kubefolio.facts.kinship import is_store
@@ -27,6 +25,8 @@ from kubefolio.rendering.pages.application.delivery import short_revision
 from kubefolio.rendering.pages.application.storage import Volume, count_nfs_mounts, describe_nfs_mounts, describe_volume
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_more, join_known
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known, trn
 
 MAX_FLOORS = 4
 """With more nodes, one floor stands for all."""

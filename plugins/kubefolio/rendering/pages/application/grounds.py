@@ -6,10 +6,10 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TypeVar
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.model.verdict import NotKnown, Stated, Verdict
 from kubefolio.rendering.pages.parts import format_more
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 T = TypeVar("T")
 

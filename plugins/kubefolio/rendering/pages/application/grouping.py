@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Mapping
 
-from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.grouping.members import Bond
 from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.application.grounds import MAX_OBJECTS, Grounds
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import format_more
+from kubefolio.support.language import mark, tr, tr_known
 
 _BONDS: Mapping[Bond, str] = {
     "stated": mark("Grouped by the owner"),

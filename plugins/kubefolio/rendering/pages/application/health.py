@@ -6,9 +6,6 @@ from collections.abc import Iterator
 from datetime import datetime
 from itertools import islice
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known, trn
-from kubefolio.core.terminal import format_command
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod, Stop, Workload
@@ -31,6 +28,9 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS
 from kubefolio.rendering.pages.metrics.amounts import CPU
 from kubefolio.rendering.pages.parts import Detail, Note, format_size, join_known
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known, trn
+from kubefolio.support.terminal import format_command
 
 MAX_CLUES = 4
 

@@ -6,7 +6,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from kubefolio.core.language import tr, tr_known
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_inferred, is_only_entrance
 from kubefolio.model.guesses import has_guessed_exposure
@@ -16,6 +15,7 @@ from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import name_reach, name_zone
+from kubefolio.support.language import tr, tr_known
 
 
 def explain_exposure(world: World, application: Application) -> Iterator[Grounds]:

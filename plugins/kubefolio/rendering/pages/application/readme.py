@@ -16,12 +16,12 @@ from urllib.parse import unquote
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import MAX_CHARACTERS, encode, fill
 from kubefolio.rendering.pages.application.source import Forge, find_forge
+from kubefolio.support.frozen import frozen
 
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt

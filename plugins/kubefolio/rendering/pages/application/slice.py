@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.network import Zone
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.dead_ends import is_cut_off
@@ -20,6 +18,8 @@ from kubefolio.rendering.pages.exposure import (
     name_zone,
 )
 from kubefolio.rendering.pages.parts import format_more
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 MAX_HOSTS = 2
 """More host names are counted."""

@@ -8,8 +8,6 @@ from urllib.parse import quote
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Repository
@@ -18,6 +16,8 @@ from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.pages.parts import Detail
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 _WEB_URL = re.compile(r"https?://[\w.-]+(?::\d+)?/[\w.~%/-]+")
 _NO_WEB_HOST = re.compile(r"^[^.]+$|\.svc\b|^git-codecommit\.")

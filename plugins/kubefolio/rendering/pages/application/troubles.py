@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
@@ -22,6 +21,7 @@ from kubefolio.rendering.pages.application.storage import warn_of_backups, warn_
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
 from kubefolio.rendering.reference.shown import open_lists
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 _NODE_RESTARTED = "Unknown"
 """The reason of a container's stop if its node lost power."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from kubefolio.core.language import tr
 from kubefolio.facts.delivery import RUNNING_KINDS
 from kubefolio.facts.kind_names import split_entry
 from kubefolio.facts.reference import ImageName
@@ -15,6 +14,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Detail, name_first
 from kubefolio.rendering.pages.search_terms import list_served_hosts
 from kubefolio.rendering.reference.shown import ShownLists, open_lists
+from kubefolio.support.language import tr
 
 _MAX_NAMES = 8
 _WITH_ROWS = (*RUNNING_KINDS, "Service", "PersistentVolumeClaim")

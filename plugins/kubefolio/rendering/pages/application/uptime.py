@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.measures.availability.beginning import find_creation
 from kubefolio.measures.availability.objective import measure_hosts
 from kubefolio.model.applications import Application
 from kubefolio.model.hosts import list_own_hosts
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.language import tr
 
 DAYS = 30
 

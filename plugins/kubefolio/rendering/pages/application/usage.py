@@ -7,8 +7,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.workloads import Pod
@@ -22,6 +20,8 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, read_amount
 from kubefolio.rendering.pages.metrics.rankings import list_measured_volumes
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import tr, tr_known
 
 
 class UsageChart(NamedTuple):

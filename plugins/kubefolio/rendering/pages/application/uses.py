@@ -6,8 +6,6 @@ from collections.abc import Mapping, Sequence
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Dependency
 from kubefolio.model.dependencies.edges import Reason
@@ -17,6 +15,8 @@ from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
 from kubefolio.rendering.pages.uses import link_some, link_target, name_role
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr
 
 MAX_CARDS = 8
 MAX_LINKS = 100

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application
@@ -14,6 +13,7 @@ from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import Shown
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.language import tr, tr_known
 
 
 def explain_running(world: World, application: Application) -> Iterator[Grounds]:

@@ -8,8 +8,6 @@ from itertools import islice
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.model.applications import Application
@@ -64,6 +62,8 @@ from kubefolio.rendering.pages.search_terms import list_keywords
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 from kubefolio.rendering.reference.application import render_own_rows, render_place
 from kubefolio.rendering.reference.shown import has_lists
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 MAX_KEY_FACTS = 4
 MAX_NOTES = 3

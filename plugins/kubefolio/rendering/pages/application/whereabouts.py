@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 
-from kubefolio.core.language import mark, tr
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.network import Service
 from kubefolio.facts.workloads import Workload
@@ -16,6 +15,7 @@ from kubefolio.model.status.last_run import Outcome, find_last_run
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Detail, name_first
+from kubefolio.support.language import mark, tr
 
 MAX_ADDRESSES = 6
 """Of one Service. That of k3s has the address of every node."""

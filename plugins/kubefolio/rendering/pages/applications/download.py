@@ -9,13 +9,13 @@ import csv
 import io
 import re
 
-from kubefolio.core.language import tr
 from kubefolio.facts.base import need
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS
 from kubefolio.rendering.pages.applications.record import Record, find_record
 from kubefolio.rendering.pages.applications.rows import GIT, Row, build_row
 from kubefolio.rendering.pages.base import File, World
+from kubefolio.support.language import tr
 
 _PATH = f"{APPLICATIONS}inventory.csv"
 _FORMULA = re.compile(r'(^|[;,])(?=[ "]*[-=+@\uff0d\uff1d\uff0b\uff20])')

@@ -7,7 +7,6 @@ from collections.abc import Iterator
 
 import msgspec
 
-from kubefolio.core.language import mark
 from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.image import COMMIT, Image, parse_image
 from kubefolio.model.applications import Application
@@ -29,6 +28,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY
 from kubefolio.rendering.pages.parts import format_chart
 from kubefolio.rendering.pages.search_terms import list_namespaces, list_node_names, list_served_hosts
+from kubefolio.support.language import mark
 
 TRAITS = {
     "no-auto-sync": mark("No auto-sync"),

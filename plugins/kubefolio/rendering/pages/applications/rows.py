@@ -7,8 +7,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.network import ZONES
 from kubefolio.model.applications import Application
@@ -25,6 +23,8 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import name_reach
 from kubefolio.rendering.pages.parts import format_size, name_first, name_namespace
 from kubefolio.rendering.pages.search_terms import list_image_names
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, mark, tr
 
 GIT = {"same": mark("The same"), "other": mark("Differs"), "none": mark("Not in Git"), "unknown": mark("Not known")}
 STATES = {"attention": mark("Needs attention"), "noted": mark("Worth knowing"), "good": mark("Healthy")}

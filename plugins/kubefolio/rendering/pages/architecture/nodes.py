@@ -6,9 +6,6 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -25,6 +22,9 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.map.machines import link_applications
 from kubefolio.rendering.pages.metrics.amounts import blur_requested, format_share
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known, trn
 
 MAX_ROWS = 60
 """With more nodes, only those that aren't ready have a row on the public site."""

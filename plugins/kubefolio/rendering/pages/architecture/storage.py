@@ -8,8 +8,6 @@ from datetime import datetime
 from typing import NamedTuple
 from urllib.parse import quote
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_percent, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
@@ -17,6 +15,8 @@ from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note, describe_size
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_percent, tr, trn
 
 MAX_LISTED = 12
 """Most backups, and volumes without one, in a list."""

@@ -7,8 +7,6 @@ from collections.abc import Iterator, Sequence
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.facts.merge import seen
@@ -23,6 +21,8 @@ from kubefolio.rendering.pages.architecture.storage import StorageSection, build
 from kubefolio.rendering.pages.base import Page, SearchEntry, World, find_kubernetes_version
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.parts import Detail
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 NEEDS = fields_of("kubernetes", "prometheus")
 

@@ -9,10 +9,6 @@ from functools import partial
 import msgspec
 from markupsafe import Markup
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.files import package_path
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
@@ -22,6 +18,10 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.base import File, World, list_as_json
 from kubefolio.rendering.templates import environment
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.files import package_path
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 LABELS = {
     "talos.version": "Talos",

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.standard.rules import Outcome
 from kubefolio.measures.standard.score import Scorecard
@@ -16,6 +14,8 @@ from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import CHECKS, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.namespaces import NamespaceRow, describe_namespace
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr_known
 
 MAX_NAMES = 50
 """Most applications or namespaces in a list; the rest is counted."""

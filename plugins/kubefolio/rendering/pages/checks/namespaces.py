@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.workloads import Workload
 from kubefolio.model.security.pod_groups import list_running_pods
@@ -14,6 +12,8 @@ from kubefolio.model.security.workload_security import Direction, Encryption, Is
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.tone import State, Tone
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 POD_SECURITY: dict[str, Tone] = {"restricted": "good", "baseline": "good", "privileged": "warn"}
 _WORST_FIRST: tuple[Tone, ...] = ("bad", "warn", "quiet", "good")

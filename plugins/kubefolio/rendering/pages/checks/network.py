@@ -6,7 +6,6 @@ from dataclasses import replace
 
 from markupsafe import Markup
 
-from kubefolio.core.language import format_number, mark, tr, tr_known
 from kubefolio.facts.base import need
 from kubefolio.measures.crowdsec import BLOCK_COUNTS
 from kubefolio.model.platform import platform
@@ -16,6 +15,7 @@ from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.support.language import format_number, mark, tr, tr_known
 
 _DOUBTS = {
     "exposure": mark("{count} with no known route or port, not checked"),

@@ -7,12 +7,12 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr
 from kubefolio.model.safeguards.coverage import Coverage, Found
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr
 
 EVIDENCE = "what-counts"
 """Anchor of the page's section on what counts as evidence."""

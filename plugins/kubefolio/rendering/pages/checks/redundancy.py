@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from kubefolio.core.language import mark
 from kubefolio.facts.merge import seen
 from kubefolio.model.safeguards.data import explain_few_replicas, judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.support.language import mark
 
 _STEPS = {
     "one-node": mark("Add a second storage node"),

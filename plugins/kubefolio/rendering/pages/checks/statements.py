@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from kubefolio.core.language import mark, tr_known
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS
 from kubefolio.model.safeguards.coverage import require_complete_look
@@ -24,6 +23,7 @@ from kubefolio.rendering.pages.checks.network import (
 )
 from kubefolio.rendering.pages.checks.proof import Proof, Statement
 from kubefolio.rendering.pages.checks.redundancy import find_quorum, find_replicas
+from kubefolio.support.language import mark, tr_known
 
 __all__ = ["FIRST_STEPS", "STATEMENTS", "Proof", "try_statements"]
 

@@ -13,8 +13,6 @@ from typing import Literal
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.factset import fields_of
 from kubefolio.measures.standard.rules import Rule
@@ -32,6 +30,8 @@ from kubefolio.rendering.pages.checks.gaps import Gaps, describe_gaps
 from kubefolio.rendering.pages.checks.proof import Proof, Statement
 from kubefolio.rendering.pages.checks.statements import FIRST_STEPS, STATEMENTS, try_statements
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
 MAX_STEPS = 3

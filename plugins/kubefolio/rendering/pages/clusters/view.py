@@ -7,8 +7,6 @@ from dataclasses import replace
 from datetime import datetime
 from typing import NamedTuple
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import observation_times
 from kubefolio.facts.fleet import Cluster, Fleet
@@ -22,6 +20,8 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.applications.rows import list_known
 from kubefolio.rendering.pages.base import Page, World
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 SHOWN = (
     ("applications.healthy", "applications.total"),

@@ -10,8 +10,6 @@ from itertools import chain
 
 import msgspec
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known
 from kubefolio.facts.base import PENDING, Cause, Missing, Partial, Reading
 from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.merge import seen
@@ -25,6 +23,8 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.pages.base import File, Page, World
 from kubefolio.rendering.pages.undeployed import FolderGroup
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known
 
 MAX_PROBLEMS = 200
 """Listed problems in the repository; the rest is counted."""

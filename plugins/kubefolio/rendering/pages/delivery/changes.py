@@ -10,8 +10,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past.history import YEAR, Change
 from kubefolio.measures.availability.beginning import find_creation
@@ -20,6 +18,8 @@ from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.encode import fill, format_day
 from kubefolio.rendering.components.sparkline import join_runs
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, trn
 
 MAX_LAST = 6
 MAX_UPGRADES = 3

@@ -8,8 +8,6 @@ from functools import partial
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr, tr_known
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
@@ -27,6 +25,8 @@ from kubefolio.rendering.components.encode import format_day, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.delivery.changes import Line
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr, tr_known
 
 MAX_DIFFERENCES = 10
 MAX_NAMES = 50

@@ -7,8 +7,6 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.facts.gaps import find_gap
@@ -39,6 +37,8 @@ from kubefolio.rendering.pages.delivery.differences import (
 )
 from kubefolio.rendering.pages.delivery.waves import StartOrder, describe_start_order
 from kubefolio.rendering.pages.parts import Detail, Note
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr, tr_known, trn
 
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
 

@@ -8,8 +8,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
@@ -22,6 +20,8 @@ from kubefolio.rendering.components.tone import State
 from kubefolio.rendering.pages.base import World, find_kubernetes_version
 from kubefolio.rendering.pages.parts import Note
 from kubefolio.rendering.pages.uses import link_some
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr, trn
 
 MAX_ON_FLOOR = 24
 MAX_ON_LOW_FLOOR = 8

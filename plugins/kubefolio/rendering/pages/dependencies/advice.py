@@ -3,8 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, trn
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.failure import Advice, Remedy, RemedyKind, Step, Toll
@@ -24,6 +22,8 @@ from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS
 from kubefolio.rendering.pages.parts import format_more, format_size, join_known
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, trn
 
 _MAX_NAMES = 5
 _CHANGES: dict[RemedyKind, str] = {

@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import mark, tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.model.data.backups import list_default_passwords
@@ -27,6 +26,7 @@ from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.dependencies.data import Belonging, list_backup_access
 from kubefolio.rendering.pages.parts import format_chart, join_known, name_first
+from kubefolio.support.language import mark, tr
 
 _MAX_NAMED = 60
 _MAX_ROOTS = 20

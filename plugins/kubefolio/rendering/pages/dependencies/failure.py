@@ -4,8 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from math import ceil
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import mark, tr, tr_known, trn
 from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.scheduling import Fate, Reason, Shortage
 from kubefolio.measures.base import format_value
@@ -18,6 +16,8 @@ from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS, OUTCOMES, TITLES
 from kubefolio.rendering.pages.parts import format_more, format_size, join_known
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import mark, tr, tr_known, trn
 
 MAX_DETAILED = 8
 MAX_LISTED = 100

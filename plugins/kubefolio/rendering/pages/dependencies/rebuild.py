@@ -10,8 +10,6 @@ from datetime import timedelta
 from babel.lists import format_list
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import current_language, tr, trn
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS
 from kubefolio.measures.base import describe_minutes
@@ -33,6 +31,8 @@ from kubefolio.rendering.pages.dependencies.data import (
     list_volumes,
 )
 from kubefolio.rendering.pages.uses import link_some
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import current_language, tr, trn
 
 MAX_LINKS = 200
 """In all steps together."""

@@ -7,10 +7,10 @@ from math import ceil
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
 from kubefolio.rendering.components.links import DEPENDENCIES
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.uses import link_some, link_target, name_role
+from kubefolio.support.frozen import frozen
 
 MAX_ROWS = 12
 MAX_CELLS = 35

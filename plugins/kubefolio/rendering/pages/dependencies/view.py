@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.rendering.components.links import DEPENDENCIES
@@ -14,6 +12,8 @@ from kubefolio.rendering.pages.dependencies.advice import AdviceList, describe_a
 from kubefolio.rendering.pages.dependencies.failure import Failures, describe_failures
 from kubefolio.rendering.pages.dependencies.rebuild import Rebuild, plan_rebuild
 from kubefolio.rendering.pages.dependencies.shared import SharedRow, list_shared
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 NEEDS = fields_of("kubernetes", "gitops")
 

@@ -9,13 +9,13 @@ from functools import cached_property
 from itertools import groupby, product
 from typing import Literal
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
-from kubefolio.core.versions import Direction, find_direction
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion
 from kubefolio.facts.stages import production, promotion
 from kubefolio.model.version import COMMIT
 from kubefolio.rendering.components.encode import format_day
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, trn
+from kubefolio.support.versions import Direction, find_direction
 
 MAX_COLUMNS = 5
 """With more environments, those of a stage share a column."""

@@ -7,8 +7,6 @@ from datetime import datetime
 from itertools import chain
 from typing import NamedTuple
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr
 from kubefolio.facts.factset import fields_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import ApplicationVersions
@@ -17,6 +15,8 @@ from kubefolio.rendering.components.links import ENVIRONMENTS, relative
 from kubefolio.rendering.pages.base import Page, World
 from kubefolio.rendering.pages.environments.comparison import Cell, Columns, Comparison, Progress, arrange_columns
 from kubefolio.rendering.pages.parts import Note
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr
 
 MAX_ROWS = 100
 MAX_OPEN = 25

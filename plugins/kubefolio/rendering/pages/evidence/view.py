@@ -10,8 +10,6 @@ from itertools import chain
 from markupsafe import Markup
 
 from kubefolio.claims import Verdict
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.facts.measure_name import parse_measure_name
@@ -27,6 +25,8 @@ from kubefolio.rendering.components.verdict import anchor, format_target, is_una
 from kubefolio.rendering.pages.base import File, Page, World, list_as_json
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.rendering.result_days import read_days
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 
 @frozen

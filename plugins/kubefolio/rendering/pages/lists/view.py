@@ -8,8 +8,6 @@ from typing import Any
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.factset import fields_of
 from kubefolio.model.reference.definition import Listing
 from kubefolio.rendering.components.links import APPLICATIONS, relative
@@ -19,6 +17,8 @@ from kubefolio.rendering.reference.named_kinds import is_unread
 from kubefolio.rendering.reference.search import list_search_entries, name_anchors
 from kubefolio.rendering.reference.shown import has_lists, list_listings, open_lists
 from kubefolio.rendering.reference.table import HtmlTable
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 _NEEDS = fields_of("kubernetes", "gitops")
 

@@ -6,8 +6,6 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import chain
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import format_number, tr, trn
 from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.exposure import is_only_entrance
@@ -22,6 +20,8 @@ from kubefolio.rendering.pages.exposure import (
 )
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors, name_main_doors
 from kubefolio.rendering.pages.map.entries import Entry
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import format_number, tr, trn
 
 COLUMNS = 12
 MIN_COLUMNS = 3

@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from kubefolio.core.language import tr
 from kubefolio.facts.exposure import GATEWAY_KINDS
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.applications import Application
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.rendering.pages.exposure import list_access, name_door
+from kubefolio.support.language import tr
 
 MAX_DOORS = 4
 Doors = Mapping[Zone, Mapping[str, set[str]]]

@@ -8,8 +8,6 @@ from functools import cached_property
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.applications import Application, find_group
@@ -23,6 +21,8 @@ from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors, name_main_door
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
 from kubefolio.rendering.pages.map.request_path import Step, list_steps
 from kubefolio.rendering.pages.parts import Link, format_more
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 SQUARES = 8
 """Applications per row of squares."""

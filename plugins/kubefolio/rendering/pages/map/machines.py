@@ -6,8 +6,6 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from urllib.parse import quote
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -17,6 +15,8 @@ from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import CORDONED, node_state
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, trn
 
 MAX_NODES = 6
 """More nodes are drawn without details."""

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from kubefolio.core.language import tr, trn
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import date_backups
 from kubefolio.model.exposure import is_inferred, is_only_entrance
@@ -16,6 +15,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.exposure import Access, list_guards, name_doors, name_reach
 from kubefolio.rendering.pages.parts import describe_total_size, format_more
 from kubefolio.rendering.pages.uses import name_target
+from kubefolio.support.language import tr, trn
 
 _MAX_NAMES = 2
 """Hosts or nodes that fit in a row."""

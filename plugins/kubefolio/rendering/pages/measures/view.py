@@ -6,8 +6,6 @@ from itertools import groupby
 
 from markdown.extensions.toc import slugify
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr, tr_known
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.measures import Measurement, title_of
@@ -17,6 +15,8 @@ from kubefolio.rendering.components.links import MEASURES as ADDRESS
 from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.badges.files import list_for_readme
 from kubefolio.rendering.pages.base import Page, World
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr, tr_known
 
 
 @frozen

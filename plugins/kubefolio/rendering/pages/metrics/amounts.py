@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import format_percent, mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.base import Unit, format_value
@@ -14,6 +12,8 @@ from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.parts import format_size
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import format_percent, mark, tr
 
 Source = Literal["Prometheus", "metrics-server", "requests"]
 LEAST_SHARE = 0.01

@@ -6,8 +6,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import tr, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
@@ -18,6 +16,8 @@ from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Amount,
 from kubefolio.rendering.pages.metrics.rankings import Ranking, read_column
 from kubefolio.rendering.pages.metrics.totals import Total
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import tr, trn
 
 _MOST_NAMESPACES = {MEMORY: 40, CPU: 3}
 """No other page has the sum of a namespace, so the table is longer than that of the applications."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from kubefolio.core.language import mark, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.measures.promql import answer
@@ -14,6 +13,7 @@ from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.rankings import link_application
 from kubefolio.rendering.pages.parts import Detail, Link, format_size
+from kubefolio.support.language import mark, tr
 
 _MOST = 10
 _URGENT = ("killed", "over", "close")

@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.language import tr
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.past.history import YEAR
 from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
@@ -16,6 +15,7 @@ from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import Resource
 from kubefolio.rendering.pages.metrics.totals import Total
+from kubefolio.support.language import tr
 
 _DAY = timedelta(days=1)
 

@@ -9,7 +9,6 @@ from collections import defaultdict
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from kubefolio.core.language import format_number, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -34,6 +33,7 @@ from kubefolio.rendering.pages.metrics.amounts import (
     format_share,
 )
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.support.language import format_number, tr
 
 
 class NodeRow(NamedTuple):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from kubefolio.core.arithmetic import exact_sum
 from kubefolio.model.applications import Application
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.usage.pods import list_running
@@ -23,6 +22,7 @@ from kubefolio.rendering.pages.metrics.amounts import (
     read_amount,
 )
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.support.arithmetic import exact_sum
 
 MOST_LISTED = {MEMORY: 8, CPU: 3}
 """How many of the largest users of each resource are listed."""

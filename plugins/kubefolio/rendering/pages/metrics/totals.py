@@ -7,8 +7,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.metrics import NO_SERIES, Point
 from kubefolio.measures.pod_usage import answer_beside
@@ -21,6 +19,8 @@ from kubefolio.rendering.components.chart import Mark, draw_chart
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import tr
 
 _MOSTLY = 0.9
 """If all nodes were measured for less of the week, a chart shows the share of those that were, without gaps."""

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of, observation_times
 from kubefolio.facts.merge import seen
@@ -25,6 +23,8 @@ from kubefolio.rendering.pages.metrics.volumes import VolumeRow, rank_volumes
 from kubefolio.rendering.pages.reliability.charts import OwnChart, list_charts
 from kubefolio.rendering.pages.reliability.machines import NodeHistory, build_node_history
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import tr
 
 _NEEDS = fields_of("kubernetes", "prometheus")
 

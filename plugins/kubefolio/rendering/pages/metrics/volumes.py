@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import NamedTuple
 
-from kubefolio.core.language import tr, trn
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.usage.growth import Growth, find_growth
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.metrics.amounts import Bar, format_share
 from kubefolio.rendering.pages.metrics.rankings import link_application, list_measured_volumes
 from kubefolio.rendering.pages.parts import Link, format_size
+from kubefolio.support.language import tr, trn
 
 _MOST = 5
 """The table lists this many of the fullest volumes, and at most as many others that will be full soon."""

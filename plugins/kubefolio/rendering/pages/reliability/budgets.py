@@ -8,9 +8,6 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import day_and_month, format_percent, tr, tr_known, trn
 from kubefolio.facts.base import Missing
 from kubefolio.facts.uptime import clip, minute_of
 from kubefolio.measures.availability import Objective, Outage, Window
@@ -19,6 +16,9 @@ from kubefolio.measures.base import DAY_MIN, Measurement, describe_minutes, form
 from kubefolio.measures.coverage import describe_age
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.tone import Tone
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import day_and_month, format_percent, tr, tr_known, trn
 
 ROOM = 0.27
 """Smallest share of a bar whose label fits on a phone."""

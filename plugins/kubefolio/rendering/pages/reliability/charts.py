@@ -7,7 +7,6 @@ from datetime import timedelta
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures.promql import answer
@@ -15,6 +14,7 @@ from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.chart import draw_chart, format_amount
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.frozen import frozen
 
 
 @frozen

@@ -7,12 +7,12 @@ from datetime import date, timedelta
 
 from markupsafe import Markup
 
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import day_and_month, tr, tr_known, trn
 from kubefolio.measures.availability import Day, Objective, Outage
 from kubefolio.measures.base import DAY_MIN, describe_minutes
 from kubefolio.measures.coverage import count_days
 from kubefolio.rendering.components.encode import encode, fill
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import day_and_month, tr, tr_known, trn
 
 _DAYS_IN_CHART = 30
 _BAR_WIDTH = 2.6

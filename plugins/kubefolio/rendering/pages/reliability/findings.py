@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.language import format_percent, tr
 from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
@@ -20,6 +18,8 @@ from kubefolio.rendering.components.links import RELIABILITY, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Note
 from kubefolio.rendering.pages.reliability.machines import read_node_usage
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import format_percent, tr
 
 MOST = 3
 NEARLY_ALL = 0.8

@@ -7,14 +7,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.frozen import frozen
-from kubefolio.core.language import day_and_month, month, tr, tr_known
 from kubefolio.measures.availability import Objective, Outage
 from kubefolio.measures.base import describe_minutes
 from kubefolio.rendering.components.links import RELIABILITY, relative
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.parts import Link
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.frozen import frozen
+from kubefolio.support.language import day_and_month, month, tr, tr_known
 
 _MAX_PLACES = 3
 

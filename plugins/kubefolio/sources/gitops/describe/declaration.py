@@ -4,7 +4,6 @@ from collections import Counter
 
 import msgspec
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.delivery import REMOTE, parse_wave
 from kubefolio.facts.grouping.idle import is_setting
@@ -54,6 +53,7 @@ from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, Delivery, Node,
 from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
 from kubefolio.sources.gitops.render.operated import expand_database_charts, name_written_image
 from kubefolio.sources.gitops.render.remote_bases import list_remote_software, with_remote_sources
+from kubefolio.support.go_yaml import Plain
 
 WAVE = "argocd.argoproj.io/sync-wave"
 HOOK = "argocd.argoproj.io/hook"

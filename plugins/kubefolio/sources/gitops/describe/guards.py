@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.network import Route
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, strings
@@ -18,6 +17,7 @@ from kubefolio.sources.gitops.describe.other_routes import list_tunnel_mentions
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.known_charts import find_chart
+from kubefolio.support.go_yaml import Plain
 
 DEFINED = "defined:"
 """The prefix of a reference to something that another object defines, such as an Istio provider or a Composition."""

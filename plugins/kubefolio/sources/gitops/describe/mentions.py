@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.grouping.operated import OPERATED
 from kubefolio.facts.kinship import is_store
@@ -22,6 +21,7 @@ from kubefolio.sources.gitops.files.budget import spend_on_values
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.images import POD_PARENTS
 from kubefolio.sources.gitops.render.operated import describes_program
+from kubefolio.support.go_yaml import Plain
 
 _ALIAS = re.compile(r"(?<=[\s\[{,:])\*[\w-]+")
 _UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")

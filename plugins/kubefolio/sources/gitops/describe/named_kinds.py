@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.core.language import Message
 from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.kind_names import list_full_names, split_entry
 from kubefolio.facts.named_kinds import NamedKind, NamedObject
@@ -19,6 +18,7 @@ from kubefolio.facts.values import Body, mapping, string, text
 from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.gitops.files.repository import ARGO, Obj
 from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
+from kubefolio.support.language import Message
 
 _Cluster = tuple[int, Untrusted]
 _IN_CLUSTER = Untrusted("in-cluster")

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.core.go_yaml import decode
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication, Readme
@@ -15,6 +14,7 @@ from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.sources.gitops.files.checkout import Tree
 from kubefolio.sources.gitops.files.folders import find_own_folder, is_within, list_parents
 from kubefolio.sources.gitops.follow.environments import without_stage
+from kubefolio.support.go_yaml import decode
 
 MAX_CHARACTERS = 20_000
 _NAMES = ("readme.md", "readme.markdown", "readme")

@@ -8,7 +8,6 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, CustomManifest, Rendered
 from kubefolio.facts.security import SecretStore
@@ -23,6 +22,7 @@ from kubefolio.sources.gitops.describe.network import Place
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
+from kubefolio.support.go_yaml import Plain
 
 _KINDS = {(group, kind.name): kind for kind in KINDS if kind.field in OBJECT_FIELDS for group in kind.groups}
 _STORES_IN_SETTINGS = [tool.declare_stores for tool in INTEGRATIONS if tool.declare_stores]

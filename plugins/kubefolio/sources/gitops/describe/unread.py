@@ -19,7 +19,6 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import decode
 from kubefolio.facts.base import Missing
 from kubefolio.facts.dependencies import SIGN_IN_PROXIES
 from kubefolio.facts.network import Backend, DeclaredNetwork
@@ -60,6 +59,7 @@ from kubefolio.sources.gitops.follow.delivery import Node
 from kubefolio.sources.gitops.follow.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.follow.validity import INVALID
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
+from kubefolio.support.go_yaml import decode
 
 GITOPS_SETS = "GitOpsSets"
 _DEFINITIONS = re.compile(r"\bcrds?\b|gateway-api")

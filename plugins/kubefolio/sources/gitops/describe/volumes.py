@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.grouping.members import RELEASE_KINDS, WORKLOADS
 from kubefolio.facts.storage import Namer, VolumeClaim
 from kubefolio.facts.stores import STORES
@@ -22,6 +21,7 @@ from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import find_chart
 from kubefolio.sources.gitops.render.operated import find_operator, read_own_pod
+from kubefolio.support.go_yaml import Plain
 
 _KIND = next(kind for kind in KINDS if kind.field == "volume_claims")
 _MAX_REPLICAS = 32

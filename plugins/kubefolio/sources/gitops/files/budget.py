@@ -10,7 +10,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 from typing import TypeVar
 
-from kubefolio.core.bounded_yaml import MAX_DEPTH
+from kubefolio.support.bounded_yaml import MAX_DEPTH
 
 MAX_FILE_BYTES = 4_000_000
 """The size limit of a file. One more byte is read from a larger file, to show that it's too large."""

@@ -17,7 +17,6 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.core.errors import SourceError
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.repository import DocumentProblem, ProblemKind, Repository
 from kubefolio.facts.urls import split_git_url
@@ -26,6 +25,7 @@ from kubefolio.sources.gitops.files.budget import MAX_FILE_BYTES
 from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
+from kubefolio.support.errors import SourceError
 
 LINK = "120000"
 SUBMODULE = "160000"

@@ -8,14 +8,14 @@ import msgspec
 import yaml
 from yaml.cyaml import CParser  # type: ignore[attr-defined]
 
-from kubefolio.core.bounded_yaml import Size
-from kubefolio.core.go_yaml import STARTS, AliasEvent, Builder, Plain, ScalarEvent, YamlError, decode
 from kubefolio.facts.repository import ProblemKind
 from kubefolio.facts.values import dotted, string
 from kubefolio.sources.gitops.files.budget import (
     spend,
     spend_on_text,
 )
+from kubefolio.support.bounded_yaml import Size
+from kubefolio.support.go_yaml import STARTS, AliasEvent, Builder, Plain, ScalarEvent, YamlError, decode
 
 MARKER = re.compile(r"^(---|\.\.\.)(?=[ \t\n]|$)", re.MULTILINE)
 """A document marker, which ends a document even inside a block scalar."""

@@ -12,9 +12,9 @@ from pathlib import Path
 from textwrap import shorten
 from threading import TIMEOUT_MAX, Timer
 
-from kubefolio.core.processes import count_workers, kill_tree
-from kubefolio.core.terminal import plain
 from kubefolio.sources.gitops.files.git import KEPT
+from kubefolio.support.processes import count_workers, kill_tree
+from kubefolio.support.terminal import plain
 
 MAX_OUTPUT_BYTES = 50_000_000
 MAX_FILE_BYTES = 200_000_000

@@ -10,9 +10,9 @@ from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple, TypeVar, TypeVarTuple
 
-from kubefolio.core.cache import Results
-from kubefolio.core.files import read_if_there
 from kubefolio.sources.gitops.files import git
+from kubefolio.support.cache import Results
+from kubefolio.support.files import read_if_there
 
 _Result = TypeVar("_Result")
 _Arguments = TypeVarTuple("_Arguments")

@@ -23,11 +23,6 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.files import write_whole
-from kubefolio.core.go_yaml import Plain
-from kubefolio.core.processes import count_workers
-from kubefolio.core.threads import Pool, end_if_stopped, gather
 from kubefolio.facts.problems import CANNOT_PULL, CANNOT_RENDER, SourceProblem
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
@@ -41,6 +36,11 @@ from kubefolio.sources.gitops.files.helm_program import (
     run_helm,
     stop_helm,
 )
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.files import write_whole
+from kubefolio.support.go_yaml import Plain
+from kubefolio.support.processes import count_workers
+from kubefolio.support.threads import Pool, end_if_stopped, gather
 
 NOT_PACKAGED = "its chart isn't in an HTTP or OCI repository"
 CACHE_FORMAT = 1

@@ -13,10 +13,6 @@ from typing import NamedTuple
 
 import msgspec
 
-from kubefolio.core.cache import Results, read_cached, write_cached
-from kubefolio.core.errors import SourceError
-from kubefolio.core.go_yaml import Plain
-from kubefolio.core.progress import Ticker
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kinship import GENERAL_CHARTS
@@ -39,6 +35,10 @@ from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.revisions import Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.support.cache import Results, read_cached, write_cached
+from kubefolio.support.errors import SourceError
+from kubefolio.support.go_yaml import Plain
+from kubefolio.support.progress import Ticker
 
 ARGO = "argoproj.io"
 FLUX_KUSTOMIZE = "kustomize.toolkit.fluxcd.io"

@@ -5,13 +5,13 @@ from contextlib import ExitStack, suppress
 from functools import cached_property
 from pathlib import Path
 
-from kubefolio.core.errors import SourceError
-from kubefolio.core.version_ranges import VersionRange, parse_range
-from kubefolio.core.versions import parse_semver
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import Checkout, Tree, commit_tree, described, resolve
 from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
+from kubefolio.support.errors import SourceError
+from kubefolio.support.version_ranges import VersionRange, parse_range
+from kubefolio.support.versions import parse_semver
 
 USUAL_BRANCHES = ("main", "master")
 MAX_REVISIONS = 100

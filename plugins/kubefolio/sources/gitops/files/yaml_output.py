@@ -3,7 +3,7 @@
 import json
 import re
 
-from kubefolio.core.go_yaml import Plain, resolve
+from kubefolio.support.go_yaml import Plain, resolve
 
 _UNPRINTABLE = re.compile("[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]")
 _NOT_PLAIN = re.compile(r"""^(?:[ #,\[\]{}&*!|>'"%@`]|[-?:](?: |$)|---|\.\.\.)|:(?: |$)| #| $|\n""")

@@ -5,7 +5,6 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.repository import ProblemKind
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops.files import documents, globs
@@ -23,6 +22,7 @@ from kubefolio.sources.gitops.follow.clusters import Cluster, list_needed, selec
 from kubefolio.sources.gitops.render import patches
 from kubefolio.sources.gitops.render.gotemplate import Library, Parsed, render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, go_value, map_strings, merged, sanitize
+from kubefolio.support.go_yaml import Plain
 
 PLACEHOLDER = re.compile(r"\{\{([^{}]*)\}\}")
 LIVE = {

@@ -9,8 +9,6 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import accumulate
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
-from kubefolio.core.versions import parse_semver
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops.files import documents, globs
@@ -31,6 +29,8 @@ from kubefolio.sources.gitops.render.kustomize import Kustomize
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError
 from kubefolio.sources.gitops.render.uncertain import forget_versions
 from kubefolio.sources.gitops.render.values import Values, as_nulls, parse_parameter
+from kubefolio.support.go_yaml import Plain
+from kubefolio.support.versions import parse_semver
 
 BOOTSTRAPPED = "flux-system"
 """The name of the GitRepository that `flux bootstrap` creates, which points to the cluster's main repository."""

@@ -6,12 +6,12 @@ from collections.abc import Callable, Mapping
 from fnmatch import fnmatchcase
 from functools import partial
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, mapping
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend, spend_characters, spend_on_text, spend_on_top_level
 from kubefolio.sources.gitops.files.repository import Obj
 from kubefolio.sources.gitops.files.yaml_output import is_unquoted
+from kubefolio.support.go_yaml import Plain
 
 DISABLED = "kustomize.toolkit.fluxcd.io/substitute"
 _TOKEN = re.compile(r"(\$\$|\$\{|\})")

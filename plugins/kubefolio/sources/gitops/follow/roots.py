@@ -27,7 +27,6 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.delivery import REMOTE
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.software import plain
@@ -44,6 +43,7 @@ from kubefolio.sources.gitops.follow.flux import BOOTSTRAPPED
 from kubefolio.sources.gitops.follow.flux_instances import list_synced
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.render.helm import Release, embedded_objects
+from kubefolio.support.go_yaml import Plain
 
 
 def named_paths(written: list[Obj]) -> Iterator[tuple[str, str]]:

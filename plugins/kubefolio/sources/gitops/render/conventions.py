@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from contextlib import suppress
 from itertools import chain
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend_characters
 from kubefolio.sources.gitops.render.gotemplate import render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, map_strings, merged, to_yaml
+from kubefolio.support.go_yaml import Plain
 
 APPLICATION_CHARTS = frozenset({"argocd-apps", "argocd-app-of-app"})
 """Charts that only create Argo CD Applications, from values whose format is known."""

@@ -3,11 +3,11 @@
 import re
 from collections.abc import Callable, Iterator, Sequence
 
-from kubefolio.core.bounded_yaml import MAX_DEPTH
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, mapping, mappings, string
 from kubefolio.sources.gitops.files.budget import spend, spend_on_top_level, spend_on_values
 from kubefolio.sources.gitops.files.repository import Obj
+from kubefolio.support.bounded_yaml import MAX_DEPTH
+from kubefolio.support.go_yaml import Plain
 
 _Change = Callable[[Plain], Plain]
 _IDENTITY = ("group", "version", "kind", "path")

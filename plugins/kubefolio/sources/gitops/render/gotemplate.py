@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.sources.gitops.files.budget import (
     MAX_TEMPLATE_WORK,
     LimitError,
@@ -30,6 +29,7 @@ from kubefolio.sources.gitops.render.template_functions import (
     items,
     plain,
 )
+from kubefolio.support.go_yaml import Plain
 
 ACTION = re.compile(
     r"\{\{(?P<left>-(?=\s))?"

@@ -14,7 +14,6 @@ from dataclasses import replace
 from itertools import filterfalse
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.sources.gitops.files import documents, globs
 from kubefolio.sources.gitops.files.budget import (
@@ -49,6 +48,7 @@ from kubefolio.sources.gitops.render.template_functions import (
 )
 from kubefolio.sources.gitops.render.uncertain import forget_tags
 from kubefolio.sources.gitops.render.values import Values
+from kubefolio.support.go_yaml import Plain
 
 APPS_CHART = {"applications": "Application", "applicationsets": "ApplicationSet"}
 ADDITIONAL = {"additionalApplications": "Application", "additionalApplicationSets": "ApplicationSet"}

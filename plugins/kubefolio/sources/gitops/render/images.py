@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import is_same_name, is_similar_name
@@ -13,6 +12,7 @@ from kubefolio.facts.values import Body, dotted, mapping, mappings, string, text
 from kubefolio.sources.gitops.files.budget import spend, spend_on_values
 from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.operated import name_operated_image, read_own_pod
+from kubefolio.support.go_yaml import Plain
 
 CONTAINERS = ("containers", "initContainers", "ephemeralContainers")
 POD_PARENTS = frozenset(

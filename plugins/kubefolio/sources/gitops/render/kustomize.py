@@ -9,7 +9,6 @@ from dataclasses import replace
 from itertools import product
 from urllib.parse import parse_qsl
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import name_with_maker
 from kubefolio.facts.repository import UNREAD_BASE
@@ -33,6 +32,7 @@ from kubefolio.sources.gitops.render.remote_bases import describe_remote_base, d
 from kubefolio.sources.gitops.render.transformers import as_kustomization, edit_kustomization
 from kubefolio.sources.gitops.render.uncertain import forget_tags, forget_unrendered_images
 from kubefolio.sources.gitops.render.values import Values
+from kubefolio.support.go_yaml import Plain
 
 REMOTE = re.compile(
     r"^(\w+://|[\w.-]+@[\w.-]+[:/]|git::|github\.com[/:]|gitlab\.com[/:]|bitbucket\.org[/:])|\?(ref|version)=|\.git(/|$)"

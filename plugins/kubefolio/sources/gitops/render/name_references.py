@@ -5,11 +5,11 @@ from collections.abc import Iterator
 from functools import partial
 from itertools import product
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, mappings, string
 from kubefolio.sources.gitops.files.budget import spend
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.field_specs import edit_field
+from kubefolio.support.go_yaml import Plain
 
 _POD_SPECS = {"Pod": "spec", "CronJob": "spec/jobTemplate/spec/template/spec"}
 _POD_SPECS |= dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job"), "spec/template/spec")

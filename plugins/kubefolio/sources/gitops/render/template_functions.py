@@ -12,10 +12,6 @@ from functools import partial, reduce
 from typing import NoReturn
 from urllib.parse import quote_plus, urlsplit
 
-from kubefolio.core.arithmetic import exact_sum
-from kubefolio.core.go_yaml import Plain
-from kubefolio.core.version_ranges import parse_range
-from kubefolio.core.versions import VersionNumber, parse_semver
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import (
     LimitError,
@@ -27,6 +23,10 @@ from kubefolio.sources.gitops.files.budget import (
 )
 from kubefolio.sources.gitops.files.patterns import Pattern
 from kubefolio.sources.gitops.files.yaml_output import write_scalar
+from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.go_yaml import Plain
+from kubefolio.support.version_ranges import parse_range
+from kubefolio.support.versions import VersionNumber, parse_semver
 
 VERB = re.compile(r"%([-+# 0]*+)(\d*)(?:\.(\d+))?([a-zA-Z%])")
 GROUP = re.compile(r"\$(?:\{(\w+)\}|(\w+))")

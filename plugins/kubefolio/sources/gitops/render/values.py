@@ -4,11 +4,11 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from kubefolio.core.go_yaml import Plain, YamlError, resolve
 from kubefolio.facts.values import Body, mapping, sequence
 from kubefolio.sources.gitops.files.budget import spend
 from kubefolio.sources.gitops.files.documents import parse
 from kubefolio.sources.gitops.render.template_functions import merged
+from kubefolio.support.go_yaml import Plain, YamlError, resolve
 
 PATH_PART = re.compile(r"\[(\d{1,5})\]|((?:\\.|[^.\[\\])+)")
 _PARAMETER = re.compile(r"((?:\\.|[^=,\\])+)(=)?(\{[^}]*\}?|(?:\\.|[^,\\])*)")

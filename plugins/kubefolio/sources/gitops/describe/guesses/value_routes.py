@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from kubefolio.core.go_yaml import Plain
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.integrations import tailscale
 from kubefolio.integrations.shared.addresses import zone_of
@@ -14,6 +13,7 @@ from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import find_chart
 from kubefolio.sources.gitops.render.operated import describes_program, read_ingress_settings
+from kubefolio.support.go_yaml import Plain
 
 _RELEASE_NAME = "{{ .Release.Name }}"
 _INGRESS_KEY = re.compile(r"ingress(es)?|[a-z]+Ingress|ingressGrpc")

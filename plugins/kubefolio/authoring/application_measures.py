@@ -1,0 +1,57 @@
+"""The measures of single applications that the owner's files mention."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from kubefolio.authoring.written import LEDGER, list_pages, read_written
+from kubefolio.claims import Place
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.measures import Catalogue, Measurement
+from kubefolio.support.errors import LedgerError
+from kubefolio.support.page_text import blank_code, blank_todos
+from kubefolio.support.text import line_at
+
+if TYPE_CHECKING:  # it imports the pages, which a collector doesn't need
+    from kubefolio.authoring.application_names import ApplicationNames
+
+_NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w./-]*\w")
+"""Matches an email address too, but no measure has its name."""
+_COMMENT = re.compile(r"(?m)(^| )#.*")
+
+
+def list_mentioned(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, str]]:
+    """Yield each name like `version@immich` in the settings, the claims and the pages, with its place."""
+    if not config_file.is_file():
+        return
+    base = config_file.parent
+    for path in (config_file, base / (ledger or LEDGER), *list_pages(config_file)):
+        try:
+            text = read_written(path)
+        except LedgerError:  # it's reported when it's read for the site, if it belongs to it
+            continue
+        if _NAME.search(text):
+            text = blank_code(blank_todos(text)) if path.suffix == ".md" else _COMMENT.sub("", text)
+            for name in _NAME.finditer(text):
+                yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
+
+
+def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:
+    """Return the catalogue with the mentioned measures, for the history. Those of all applications would swell it."""
+    names = {parse_measure_name(name).in_cluster for _, name in list_mentioned(config_file, ledger)}
+    return replace(catalogue, mentioned=tuple(sorted(names)))
+
+
+def judge_measured_applications(
+    config_file: Path, ledger: str | None, measured: Mapping[str, Measurement], names: ApplicationNames
+) -> Iterator[tuple[Place, str]]:
+    """Yield the place and a message for each measure whose application is unknown or ambiguous."""
+    for place, name in list_mentioned(config_file, ledger):
+        parts = parse_measure_name(name)
+        if name in measured and (problem := names.judge(parts.application, parts.cluster, needs_one=True)):
+            yield place, problem

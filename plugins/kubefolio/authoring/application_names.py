@@ -1,0 +1,198 @@
+"""Find the pages of the applications that the owner names, whatever this edition calls them.
+
+Without the alias key, a build from a public snapshot can't find private applications, and only counts their names. A
+link becomes plain text, a measure isn't measured, notes and blocks leave the application out, and a project's status
+says "others not known" or is left out.
+"""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cached_property
+from typing import NamedTuple
+
+from kubefolio.collect.edition import Edition
+from kubefolio.collect.stated.name_filter import ALL_NAMES, NameFilter
+from kubefolio.facts.problems import find_stand_ins
+from kubefolio.model.applications import Application
+from kubefolio.model.lookup import Index, find_named, is_short, spell_alone
+from kubefolio.privacy.aliases import KEY, if_public, is_hidden
+from kubefolio.privacy.applications.spellings import Speller
+from kubefolio.rendering.components.links import CLUSTERS
+from kubefolio.rendering.pages.base import World
+from kubefolio.support.terminal import is_owners_terminal
+
+_WITHHELD = "hidden-bbbbbbb"
+"""An alias that stands for no listed application."""
+_LEFT_OUT = (
+    "is left out, because its short name may mean a private application. "
+    "If you mean one that the site lists, use its full name"
+)
+
+
+class NamedPage(NamedTuple):
+    """The page of an application."""
+
+    path: str
+    """Below docs/, like `cluster/applications/wiki/index.md`."""
+    cluster: str
+    application: Application
+
+    @property
+    def folder(self) -> str:
+        """Return the name of the page's folder, which differs between namesakes."""
+        return self.path.split("/")[-2]
+
+
+class ApplicationNames:
+    """Looks up the spellings of `model.lookup` for one build, and says what's wrong with those that fail."""
+
+    def __init__(self, edition: Edition, prefix: str, subject: str) -> None:
+        """Take the facts, the `prefix` option, and the name of the cluster that the portfolio is about."""
+        self._edition = edition
+        self._prefix = prefix
+        self._subject = subject
+        self.has_real_names = all(cluster.has_real_names for cluster in edition.clusters)
+        self.may_quote = not edition.names or edition.facts.example or is_owners_terminal()
+        """Whether the log may have the owner's own words, in which nothing can be masked for sure."""
+        self._unmatched: set[str] = set()
+        self._has_withheld = False
+
+    @cached_property
+    def _worlds(self) -> dict[str, World]:
+        return {cluster.name: World(cluster.facts) for cluster in self._edition.clusters}
+
+    @cached_property
+    def filter(self) -> NameFilter:
+        """What keeps private names out of messages."""
+        names = self._edition.names
+        return NameFilter(lambda: names, refer=self.refer) if names else ALL_NAMES
+
+    def refer(self, name: str, *, withholds_shared: bool = False) -> str:
+        """Return how this edition spells a name: after its cluster, unless that's the portfolio's."""
+        spellings = self._spell(name, withholds_shared=withholds_shared)
+        listed = [cluster for cluster, spelling in spellings.items() if spelling in self._get_index(cluster)]
+        if self._subject in listed:
+            return spellings[self._subject]
+        if listed:
+            return f"{listed[0]}/{spellings[listed[0]]}"
+        if _WITHHELD in spellings.values():
+            return _WITHHELD
+        # What the owner hides stays hidden once it's deleted, or a page would tell when that happened.
+        masked = self._edition.names.show(name) if self._edition.names else name
+        return next(filter(is_hidden, (*spellings.values(), masked)), name)
+
+    def _spell(self, written: str, *, withholds_shared: bool) -> dict[str, str]:
+        """Return each cluster's spelling of a name.
+
+        `withholds_shared` is for the owner's words about an application, which must not go to a published namesake.
+        """
+        spellers = self._edition.spellers
+        spellings = {cluster: speller.refer(written) for cluster, speller in spellers.items()}
+        if withholds_shared and any(speller.may_mean_unpublished(written) for speller in spellers.values()):
+            for cluster, speller in spellers.items():
+                meant = find_named(speller.index, written, cluster)
+                if meant and is_short(written, meant[0]) and if_public(spellings[cluster]):
+                    spellings[cluster] = _WITHHELD
+                    self._has_withheld = True
+        return spellings
+
+    def _get_index(self, cluster: str) -> Index:
+        return self._edition.spellers[cluster].index
+
+    def mask_path(self, path: str) -> str:
+        """Return a page's path for a log. A note is named after its application, whose name may be private."""
+        stem, dot, suffix = path.partition(".")
+        return f"{self.filter.mask(stem)}{dot}{suffix}"
+
+    def find_all(self, written: str, *, withholds_shared: bool = False) -> list[NamedPage]:
+        """Return the pages of all applications with a name, in any cluster."""
+        pages = []
+        for cluster, spelling in self._spell(written, withholds_shared=withholds_shared).items():
+            root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
+            for application in self._get_index(cluster).get(spelling, ()):
+                address = self._worlds[cluster].application_pages[application]
+                pages.append(NamedPage(f"{root}{address}index.md", cluster, application))
+        return pages
+
+    def find_for_note(self, name: str) -> list[NamedPage]:
+        """Return the pages that show a note. A short name doesn't count if it may mean an unpublished application."""
+        return self.find_all(name, withholds_shared=True)
+
+    def needs_key(self, written: str) -> bool:
+        """Return whether only the alias key keeps a note with this name off a published application's page."""
+        if len(self._worlds) == 1:  # its snapshot says so itself
+            return False
+        shown = {page.application for page in self.find_for_note(written)}
+        without_key = ApplicationNames(replace(self._edition, names=None), self._prefix, self._subject)
+        return not shown.issuperset(page.application for page in without_key.find_for_note(written))
+
+    def find(self, written: str, cluster: str = "") -> list[NamedPage]:
+        """Return the pages with a name in this cluster. By default, in the portfolio's, or else in the others."""
+        pages = self.find_all(written)
+        preferred = [page for page in pages if page.cluster == (cluster or self._subject)]
+        return preferred if preferred or cluster else pages
+
+    def find_cluster(self, written: str) -> str:
+        """Return the cluster that has the application with a name, or else the portfolio's."""
+        return next((page.cluster for page in self.find(written)), self._subject)
+
+    def is_public(self, written: str) -> bool:
+        """Return whether a name is known to be no unpublished application's."""
+        return bool(if_public(self.refer(written)) and (self.find_all(written) or self.is_wrong(written)))
+
+    def is_wrong(self, written: str, cluster: str = "") -> bool:
+        """Return whether no application has a name. Only a build that read all real names can tell."""
+        has_real_names = all(speller.cluster.has_real_names for speller in self._list_spellers(written, cluster))
+        is_foreign_alias = not (self._edition.names or if_public(written))  # the private edition has no key
+        return has_real_names and not is_foreign_alias and not self._is_known(written, cluster)
+
+    def is_in_doubt(self, written: str, cluster: str = "") -> bool:
+        """Return whether this build can neither find a name nor call it wrong."""
+        return not (self._is_known(written, cluster) or self.is_wrong(written, cluster))
+
+    def _is_known(self, written: str, cluster: str) -> bool:
+        spellings = (speller.refer(written) for speller in self._list_spellers("", cluster))
+        return bool(self.find(written, cluster)) or is_hidden(*spellings)
+
+    def _list_spellers(self, written: str, cluster: str) -> list[Speller]:
+        """Return those of the clusters in which a name should be."""
+        spellers = self._edition.spellers
+        named = cluster or written.rpartition("/")[0].partition("/")[0]
+        return [spellers[named]] if named in spellers else list(spellers.values())
+
+    def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> str:
+        """Return what's wrong with a name, or nothing. One that can't be judged is kept for `describe_unmatched`."""
+        if written == _WITHHELD:
+            return f"an entry {_LEFT_OUT}"
+        pages = self.find(written, cluster)
+        if needs_one and len(pages) > 1:
+            return self.filter.explain_namesakes(written, map(self._spell_alone, pages))
+        if cluster and not pages and self.find_all(written):
+            return f"'{self.filter.mask(written)}' isn't in the cluster {cluster}. Name one cluster's applications here"
+        spellers = self._list_spellers(written, cluster)
+        if self.is_wrong(written, cluster):
+            return self.filter.explain_unknown_application(written, *(speller.index for speller in spellers))
+        is_read = all(speller.index for speller in spellers)  # an unread source has its own warning
+        if is_read and not self._is_known(written, cluster):
+            self._unmatched.add(written)
+        return ""
+
+    def _spell_alone(self, page: NamedPage) -> str:
+        spelling = spell_alone(self._get_index(page.cluster), page.application)
+        return f"{page.cluster}/{spelling}" if page.cluster else spelling
+
+    def describe_unmatched(self) -> Iterable[str]:
+        """Yield advice on the names that this build could neither use nor call wrong. They may be private."""
+        if self._has_withheld:
+            yield f"a note {_LEFT_OUT}"
+        if not self._unmatched:
+            return
+        which = ", ".join(sorted(self._unmatched)) if self.may_quote else len(self._unmatched)
+        advice = f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
+        if self.has_real_names:
+            advice = "An alias only works on the public site. Write the real name"
+        elif any(find_stand_ins(cluster.facts) for cluster in self._edition.clusters):
+            advice = "They may be newer than the last data. Otherwise, check them against the Applications page"
+        elif any(cluster.is_live and not cluster.has_real_names for cluster in self._edition.clusters):
+            advice = "They may be among what couldn't be read. To see what that is: kubefolio doctor"
+        yield f"this data doesn't list some applications that your files name ({which}), so they're left out. {advice}"

@@ -1,0 +1,65 @@
+"""Tell the owner what the Content-Security-Policy blocks in their pages, and apply it in a preview."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+
+from kubefolio.collect.policy import Policy
+from kubefolio.config.mkdocs_yml import locate_config
+from kubefolio.config.overrides import read_overrides
+from kubefolio.pipeline.rules import Problem, Severity
+from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.blocked import add_sources, trace_blocked
+from kubefolio.privacy.scripts import INLINE, Sources, render_policy_tag
+
+_OPTION = "content_security_policy"
+_NAMED_FILES = 3
+_KEYWORDS = {("style-src", INLINE): "inline styles", ("script-src", INLINE): "attributes such as onclick"}
+
+
+def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated: Sequence[str]) -> Iterator[Problem]:
+    """Yield what a built site can't load, and the setting that allows it."""
+    if not measured.site.look and policy.nginx_allows is None:
+        return
+    allowed = measured.settings.content_security_policy or policy.nginx_allows or {}
+    blocked = trace_blocked(site, measured.settings.address, allowed, frozenset(generated))
+    if not measured.site.look:
+        blocked.pop(("style-src", INLINE), None)
+    if not blocked:
+        return
+    lines = []
+    for (directive, source), files in blocked.items():
+        more = f" and {len(files) - _NAMED_FILES} more" if len(files) > _NAMED_FILES else ""
+        place = ", ".join(files[:_NAMED_FILES]) + more
+        what = _KEYWORDS.get((directive, source), source)
+        lines.append(f"{place}: the Content-Security-Policy of `kubefolio build` blocks {what}")
+    yield from (Problem(Severity.ADVICE, line) for line in dict.fromkeys(lines))
+    config = locate_config(measured.config_file)
+    separator = " = " if config.suffix == ".toml" else ": "
+    setting = json.dumps(add_sources(allowed, blocked), separators=(", ", separator))
+    step = f"To allow that, give the kubefolio plugin this option in {config.name}"
+    yield Problem(Severity.ADVICE, f"{step}: {_OPTION}{separator}{setting}")
+
+
+def render_preview_policy(policy: Policy, allowed: Sources) -> str:
+    """Return the policy's element for the pages of `serve --public`; empty for other commands."""
+    if not policy.is_serving or read_overrides().get("edition") != "public":
+        return ""
+    # A build allows each script element by its hash. The server adds one for reloading, whose hash we can't know.
+    return render_policy_tag(b"", {**allowed, "script-src-elem": [*allowed.get("script-src", ()), INLINE]})
+
+
+@contextmanager
+def show_to_scan(site: Path, allowed: Sources) -> Iterator[None]:
+    """Keep the allowed hosts in a file of the site during its scan: pages only get their policy afterwards."""
+    file = site / f"{_OPTION}.txt"
+    if allowed:
+        file.write_text(json.dumps(allowed), "utf-8")
+    try:
+        yield
+    finally:
+        if allowed:
+            file.unlink(missing_ok=True)

@@ -1,0 +1,92 @@
+"""Find the line of a mistake in a macro. Engines count in a text that hooks have changed, so the file is searched."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from jinja2 import Environment, TemplateSyntaxError
+
+from kubefolio.authoring.own_texts import find_published_folders
+from kubefolio.authoring.page_files import read_leniently
+from kubefolio.config.mkdocs_yml import list_plugins, read_config
+from kubefolio.rendering.macros.pasted_code import uses_our_names
+from kubefolio.support.page_text import blank_code
+from kubefolio.support.text import line_at
+
+_QUOTED = re.compile(r"(?<!\w)'([^']+)'|has no element -?(\d+)")
+_LACKING = re.compile(r"it needs a (\w+)")
+_RAW = "If this isn't a macro, put it between {% raw %} and {% endraw %}"
+
+
+def describe_macro_mistake(config_file: Path, page: str, problem: str) -> str:
+    """Return `file:line: problem` for a page of a site; without the line if the problem doesn't show which."""
+    return list_macro_mistakes(config_file, page, problem)[0]
+
+
+def list_macro_mistakes(config_file: Path, page: str, problem: str) -> list[str]:
+    """Return such a message for each macro of the page that has the problem."""
+    docs = find_published_folders(config_file)[0]
+    file = docs / page
+    name = f"{docs.name}/{page}"
+    text = file.read_text("utf-8", "replace") if file.is_file() else ""
+    environment = _make_environment(config_file)
+    own_text = _blank_pasted(text, environment)
+    for source in (own_text, text):
+        try:
+            environment.parse(source)
+        except TemplateSyntaxError as error:
+            if str(error.message) in problem:
+                return [f"{name}:{error.lineno}: {problem.rstrip('.')}. {_RAW}"]
+    macros = _find_macros(text, problem, environment) or _find_macros(own_text, problem, environment)
+    prose = blank_code(text)
+    if in_prose := [macro for macro in macros if prose[macro.start()] != " "]:
+        return [f"{name}:{line_at(text, macro.start())}: {problem}" for macro in in_prose]
+    if macros:
+        likely = max(macros, key=lambda macro: uses_our_names(macro[0]))
+        return [f"{name}:{line_at(text, likely.start())}: {problem.rstrip('.')}. {_RAW}"]
+    return [f"{name}: {problem}"]
+
+
+def _make_environment(config_file: Path) -> Environment:
+    """Return an environment with the site's delimiters."""
+    options = list_plugins(read_config(config_file)).get("macros") or {}
+    delimiters = {key.removeprefix("j2_"): value for key, value in options.items() if key.endswith("_string") and value}
+    return Environment(autoescape=True, **delimiters)
+
+
+def _list_tags(text: str, environment: Environment) -> list[re.Match[str]]:
+    """Return the expressions and statements of a text. One without an end reaches to the end of its line."""
+    expression = map(re.escape, (environment.variable_start_string, environment.variable_end_string))
+    statement = map(re.escape, (environment.block_start_string, environment.block_end_string))
+    tags = (rf"{start}(?:(?s:(?!{start}).)*?{end}|.*)" for start, end in (expression, statement))
+    return list(re.finditer("|".join(tags), text))
+
+
+def _blank_pasted(text: str, environment: Environment) -> str:
+    """Blank the code of a page, except for the tags with our names."""
+    own_text = blank_code(text, keeps_comments=True)
+    for tag in _list_tags(text, environment):
+        if uses_our_names(tag[0]):
+            own_text = own_text[: tag.start()] + tag[0] + own_text[tag.end() :]
+    return own_text
+
+
+def _find_macros(text: str, problem: str, environment: Environment) -> list[re.Match[str]]:
+    """Return the macros with the names and indexes that the problem quotes, as far as any has them; or the only one."""
+    macros = _list_tags(text, environment)
+    found = macros if len(macros) == 1 else []
+    for name, index in _QUOTED.findall(problem.partition("Did you mean")[0]):
+        word = re.compile(rf"(?<!\w)(?<!\w-){re.escape(name or index)}(?!-?\w)")
+        found = [macro for macro in found or macros if word.search(macro[0])] or found
+    for option in _LACKING.findall(problem):
+        found = [macro for macro in found if not re.search(rf"\b{option}\s*=", macro[0])] or found
+    return found
+
+
+def locate_in_page(page: Path, source: str, position: int) -> int:
+    """Return the line of a page for a position in what Jinja got of it, without front matter; 0 if it's elsewhere."""
+    given = source.split("\n")
+    index = source.count("\n", 0, position)
+    numbers = [number for number, line in enumerate(read_leniently(page).split("\n"), 1) if line == given[index]]
+    return next(iter(numbers[given[:index].count(given[index]) :]), 0)

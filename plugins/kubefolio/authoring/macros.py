@@ -1,0 +1,195 @@
+"""What the owner's pages and our templates can use: macros, variables, and links to claims and measures."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Any, Protocol
+
+from markupsafe import Markup
+
+from kubefolio.authoring.content_security import render_preview_policy
+from kubefolio.authoring.cross_links import CrossLinks
+from kubefolio.authoring.macro_mistakes import describe_macro_mistake, list_macro_mistakes, locate_in_page
+from kubefolio.authoring.page_macros import may_own_macros_read_facts
+from kubefolio.authoring.reference_blocks import BLOCKS, ReferenceBlocks
+from kubefolio.authoring.stories import OwnPages, SiteFile
+from kubefolio.authoring.unpublished.left_out import LeftOut
+from kubefolio.claims import Ledger, check_claims
+from kubefolio.collect.edition import Edition
+from kubefolio.collect.policy import Policy
+from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.findings import Place
+from kubefolio.rendering.components.encode import encode
+from kubefolio.rendering.components.links import APPLICATIONS, DATA, EVIDENCE, Places
+from kubefolio.rendering.components.notice import Site, frame_page
+from kubefolio.rendering.components.prose import MeasureInProse
+from kubefolio.rendering.look import MONO_MARKS, PAGE_SCRIPTS, list_versions
+from kubefolio.rendering.macros.jinja_extension import LANGUAGE_VARIABLE, WITHHELD_VARIABLE
+from kubefolio.rendering.macros.pasted_code import DOUBT_MACRO
+from kubefolio.rendering.macros.variables import wrap_facts
+from kubefolio.rendering.markdown_extension import Prose, find
+from kubefolio.rendering.pages.base import File
+from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.support.errors import KubefolioError, PageError
+from kubefolio.support.language import use_language
+from kubefolio.support.owner_file import read_duration
+
+EITHER_WAY = (
+    "this code may be a macro or another program's template. Put what isn't a macro between {% raw %} and "
+    "{% endraw %}. For a macro, set its variables and keep its comments outside the code"
+)
+
+
+class Build(Protocol):
+    """The results of a build so far. Engines ask for macros before they have the pages, so each looks here later."""
+
+    config_file: Path
+    edition: Edition
+    site: Site
+    places: Places
+    left_out: LeftOut
+    prose: Prose
+    portfolio: Portfolio
+    reference: ReferenceBlocks
+    links: CrossLinks
+
+    def list_macros(self, page: Callable[[], str], path: Callable[[], str]) -> dict[str, Callable[..., object]]:
+        """Return the macros by name, to which a subclass may add."""
+
+
+def offer_measures(build: Build, measured: MeasuredSite, *, keeps_tables: bool) -> Prose:
+    """Return what Markdown can refer to in a site without pages."""
+    return Prose(
+        verdicts={},
+        measured=measured.measurements,
+        language=measured.site.language,
+        frame=partial(_frame, build),
+        lay_out=partial(_lay_out, build),
+        adapt=partial(_adapt, build),
+        frames_all=measured.site.look,
+        keeps_tables=keeps_tables,
+        pasts={cluster.name: cluster.past for cluster in measured.edition.clusters},
+        macros=lambda page, path: build.list_macros(lambda: page, lambda: path),
+        is_private=measured.site.is_private,
+        labels=measured.site.labels,
+        locate_mistake=partial(describe_macro_mistake, measured.config_file),
+        has_snapshot=not all(cluster.is_live for cluster in measured.edition.clusters),
+    )
+
+
+def offer_claims(build: Build, claims: Ledger, pages: OwnPages, written: Sequence[SiteFile]) -> None:
+    """Add what depends on the owner's pages to the build's `Prose`. Plugins hold that object, so it stays the same."""
+    prose = build.prose
+    prose.verdicts = {verdict.claim.id: verdict for verdict in check_claims(claims, prose.measured)}
+    prose.relink = partial(_relink, build)
+    prose.private = build.left_out.find_private_pages(written)
+    has_data_macros = may_own_macros_read_facts(build.config_file)
+    prose.without_data = pages.list_without_data(build.portfolio, has_data_macros=has_data_macros)
+
+
+def _frame(build: Build, page: str) -> tuple[Markup, Markup]:
+    """Return the notices and the footer of a hand-written page."""
+    above, below = frame_page(build.edition.clusters, build.site, page)
+    return _adapt(build, above, page), _adapt(build, below, page)
+
+
+def _adapt(build: Build, html: str, page: str) -> Markup:
+    """Return HTML of ours with links to where the generated pages are, for the page at an address."""
+    return Markup(build.places.adapt(html, page))  # noqa: S704  # it was HTML before
+
+
+def _lay_out(build: Build, path: str, html: str, page: str) -> str:
+    """Return the HTML of a project, an incident or the CV, laid out from its parts."""
+    if not build.portfolio.is_laid_out(path):
+        return html
+    return _adapt(build, build.portfolio.lay_out(path, html, page, build.prose.warnings.append), page)
+
+
+def _relink(build: Build, markdown: str, path: str, address: str | None) -> str:
+    """Return Markdown without links to unpublished files, and with links to applications resolved."""
+    return build.links.resolve(build.left_out.unlink(markdown, path), path, address)
+
+
+def list_macros(build: Build, page: Callable[[], str], path: Callable[[], str]) -> dict[str, Callable[..., object]]:
+    """Return the macros by name; `page` returns the address of the current page, `path` its path in docs/."""
+
+    def measure(name: str) -> MeasureInProse:
+        with use_language(build.site.language):
+            taken = find(build.prose.measured, name, "measure", "The Measures page lists them")
+            return MeasureInProse(taken, Markup(build.prose.link_measure(taken, page())))  # noqa: S704  # ours
+
+    def claim(name: str) -> Markup:
+        claimed = find(build.prose.verdicts, name, "claim", "Add it to claims.yml").claim
+        with use_language(build.site.language):
+            return Markup('<a href="claim:{}">{}</a>').format(claimed.id, encode(claimed.sentence))
+
+    def portfolio(block: str = "", /, **options: Any) -> Markup:  # noqa: ANN401  # each block checks its own
+        name = block or options.pop("name", "")
+        try:
+            html = _render_block(build, name, options, page(), path())
+        except KubefolioError as error:
+            raise PageError(f"portfolio({name!r}): {error}") from error
+        return _adapt(build, html, page())
+
+    def doubt(source: str, positions: Sequence[int]) -> None:
+        first, *others = (locate_in_page(build.left_out.docs / path(), source, position) for position in positions)
+        place = Place(f"docs/{build.links.names.mask_path(path())}", first)
+        more = f". Likewise at line {', '.join(map(str, others))}" if any(others) else ""
+        build.prose.advice.append(f"{place}: {EITHER_WAY}{more}")
+
+    return {"measure": measure, "claim": claim, "portfolio": portfolio, DOUBT_MACRO: doubt}
+
+
+def _render_block(build: Build, name: str, options: dict[str, Any], page: str, path: str) -> Markup:
+    """Return a block of `portfolio()` for the page with this address and path."""
+
+    def warn(problem: str) -> None:
+        build.prose.warnings.extend(list_macro_mistakes(build.config_file, path, problem))
+
+    if name in BLOCKS or "." in str(name):  # only the name of a kind has a dot
+        return build.reference.render(name, options, page, warn)
+    portfolio = replace(build.portfolio, current_file=path)
+    view = options.pop("view", "")
+    applications = options.pop("applications", ())
+    html = _draw(build, portfolio, view, applications, page) if name == "diagram" else portfolio.block(name, page)
+    for option in options:
+        raise PageError(f"it has no option '{option}'. Remove that")
+    return html
+
+
+def _draw(build: Build, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:
+    """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
+    names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
+    for problem in filter(None, map(build.links.names.judge, names)):
+        build.prose.warnings.append(describe_macro_mistake(build.config_file, portfolio.current_file, problem))
+    diagram = portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
+    return diagram + build.reference.render_unknown(names) if names else diagram
+
+
+def list_variables(build: Build, page: Callable[[], str]) -> dict[str, object]:
+    """Return the variables of hand-written pages; `page` returns the address of the current one."""
+    facts = {cluster.name: wrap_facts(cluster, build.site, page) for cluster in build.edition.clusters}
+    variables: dict[str, object] = {"facts": facts[""]} if "" in facts else {"clusters": facts}
+    variables[LANGUAGE_VARIABLE] = build.site.language
+    variables[WITHHELD_VARIABLE] = lambda path: path in build.left_out.withheld
+    return variables
+
+
+def list_data(measured: MeasuredSite, portfolio: Portfolio, made: Sequence[File], policy: Policy) -> dict[str, Any]:
+    """Return the variables of our templates."""
+    return {
+        "is_example": measured.subject.facts.example,
+        "profile": measured.profile,
+        "cv": portfolio.link_cv(""),
+        "stale": read_duration(measured.profile.stale_after).days,
+        "policy": render_preview_policy(policy, measured.settings.content_security_policy),
+        "scripts": PAGE_SCRIPTS,
+        "mono": MONO_MARKS,
+        "versions": list_versions(made),
+        "applications": measured.site.places.find(APPLICATIONS),
+        "evidence": measured.site.places.find(EVIDENCE),
+        "data": measured.site.places.find(DATA),
+    }

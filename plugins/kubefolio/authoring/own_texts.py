@@ -1,0 +1,234 @@
+"""What the owner wrote. Titles, claims and settings reach generated pages, and so may the names in them."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from kubefolio.authoring.menus import prune_menu
+from kubefolio.authoring.page_files import list_docs, read_leniently
+from kubefolio.authoring.unpublished.draft_links import unlink_drafts
+from kubefolio.authoring.written import list_private, list_unpublished
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.config.settings import Settings
+from kubefolio.privacy.decisions import FILE, Decisions
+from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
+from kubefolio.privacy.gate import Search
+from kubefolio.privacy.hosts import Publisher
+from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.shipped import list_scaffolded_lines, read_starter
+from kubefolio.privacy.tracing import OwnFiles
+from kubefolio.support.page_text import FRONT_MATTER, blank_code, blank_todos
+from kubefolio.support.text import to_text
+
+SUFFIXES = (".md", ".html", ".yml", ".yaml")
+_PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
+_MARKUP = re.compile(r"<(script|style)\b.*?</\1>|<[^<>]*>", re.DOTALL | re.IGNORECASE)
+_SYNTAX = {".html": _MARKUP, ".htm": _MARKUP, ".svg": _MARKUP, ".json": re.compile(r'"[\w-]+"\s*:')}
+"""What readers don't see of other files. An icon's class or a key can be any word, such as `outline`."""
+_SETTINGS = (".yml", ".yaml", ".toml")
+_APPLICATION_LINK = re.compile(r"""(?:\]\(|\]: *|href=["']?)<?(?:app:[\w./-]+|(?:\.\./)*apps/[\w.-]+\.md)""")
+INSTRUCTIONS = re.compile(
+    r"\{\{-?\s*(?:portfolio|measure|claim)\(.*?\}\}|\]\((?:measure|claim|result):[^)]*\)|^applications:.*(?:\n *- .*)*"
+    f"|{_APPLICATION_LINK.pattern}",
+    re.MULTILINE,
+)
+"""Parts of a page that address us, and not its readers."""
+SNIPPET = re.compile(r"""--8<--\s+["']?([^\s"':]+)""")
+_MANIFEST = re.compile(r"^(?:- )?apiVersion:", re.MULTILINE)
+_COMMENT = re.compile(r"(?<!\S)#.*")
+_KEY = re.compile(r"(?:^[ -]*|[{,] *(?=.*\}))[a-z_]+:(?=\s)")
+"""The name of a field in front matter."""
+_MAX_BYTES = 4 << 20
+
+
+def find_published_folders(config_file: Path) -> list[Path]:
+    """Return the folders whose files a generator copies into the site: the pages, and the theme's overrides."""
+    config = read_config(config_file)
+    folders = [config.get("docs_dir") or "docs"]
+    theme = config.get("theme")
+    if isinstance(theme, dict) and theme.get("custom_dir"):
+        folders.append(theme["custom_dir"])
+    return [config_file.parent / str(folder) for folder in folders]
+
+
+def _read_public_config(config_file: Path, private: Collection[str]) -> dict[str, Any]:
+    """Return `mkdocs.yml` without the menu's entries for private pages, and without the patterns for them."""
+    config = read_config(config_file)
+    plugins = list_plugins(config)
+    plugins[PLUGIN] = {**(plugins.get(PLUGIN) or {}), "private_docs": ""}
+    return config | {"nav": prune_menu(config.get("nav"), private), "plugins": plugins}
+
+
+def read_own_texts(config_file: Path, settings: Settings, site: Path) -> Iterator[str]:
+    """Yield the paths and the texts of the owner's pages and settings, except for private files.
+
+    The built site's 404 page counts too: it has the frame of all pages, with what the environment and plugins add.
+    """
+    base = config_file.parent
+    docs = find_published_folders(config_file)[0]
+    private = list_private(config_file)
+    files = _list_settings(base)
+    if private and config_file in files:
+        files.remove(config_file)
+        yield str(_read_public_config(config_file, private))
+    files.extend(base / name for name in (settings.measures, settings.standard, settings.claims) if name)
+    files.append(site / "404.html")
+    for folder in find_published_folders(config_file):
+        for path in list_docs(folder):
+            if folder == docs and path in private:
+                continue
+            yield path
+            if path.endswith(SUFFIXES):
+                yield _APPLICATION_LINK.sub("", unlink_drafts(read_leniently(folder / path), path, private))
+    yield from map(read_leniently, files)
+
+
+def read_prose(config_file: Path) -> Iterator[str]:
+    """Yield what the owner wrote for readers: pages with their paths and snippets, and the titles in the menu."""
+    docs = find_published_folders(config_file)[0]
+    private = list_private(config_file)
+    unpublished = {docs / path for path in list_unpublished(config_file) | private}
+    for path, text in _read_published(docs, config_file.parent, unpublished):
+        if path.suffix in _PROSE:
+            yield from _keep_own_words(f"docs/{_name(path, docs)}", text, private)
+        elif syntax := _SYNTAX.get(path.suffix):
+            yield syntax.sub(" ", text)
+    config = _read_public_config(config_file, private)
+    titles = {option: config.get(option) for option in ("site_name", "site_description", "copyright", "nav")}
+    menu = yaml.safe_dump(json.loads(json.dumps(titles, default=str)), allow_unicode=True, width=_MAX_BYTES)
+    yield re.sub(r"[\w/-]+\.md\b|^\w+:(?: null)?", "", _blank_starter("mkdocs.yml", menu), flags=re.MULTILINE)
+
+
+def read_own_words(config_file: Path) -> Iterator[tuple[str, str, str]]:
+    """Yield each file that can reach the public site, with the owner's words in its path and in its text."""
+    docs = find_published_folders(config_file)[0]
+    private = list_private(config_file)
+    unpublished = {docs / path for path in list_unpublished(config_file) | private}
+    folder = f"{_name(docs, config_file.parent)}/"
+    for file, text in read_own_files(config_file, unpublished):
+        as_in_starter = f"docs/{file.removeprefix(folder)}" if file.startswith(folder) else file
+        yield file, *_keep_own_words(as_in_starter, text, private)
+    for path in list_docs(docs):
+        if docs / path not in unpublished and not _read_text(docs / path):  # a picture, or large or packed
+            yield f"{folder}{path}", path, _unpack(docs / path)
+
+
+def _unpack(file: Path) -> str:
+    with suppress(Unreadable):  # the gate reports it
+        return "".join(block.data.decode(errors="ignore") for block in read_blocks(file) if b"\0" not in block.data)
+    return ""
+
+
+def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str, str]:
+    """Return a file's path in docs/ and its text, without what `init` wrote and what addresses us. Lines stay."""
+    path = file.removeprefix("docs/")
+    if file.endswith(_PROSE):
+        text = unlink_drafts(blank_todos(text), path, private)
+    front = FRONT_MATTER.match(text)
+    front_end = front.end() if front else 0
+    without_code = text[:front_end] + blank_code(text[front_end:]) if file.endswith(".md") else text
+
+    def blank(instruction: re.Match[str]) -> str:
+        is_example = without_code[instruction.start()] == " "
+        return instruction[0] if is_example else "\n" * instruction[0].count("\n")
+
+    text = INSTRUCTIONS.sub(blank, text)
+    lines = _blank_starter(file, text).split("\n")
+    for number in range(front[0].count("\n") if front else 0):
+        lines[number] = _KEY.sub(" ", f"{lines[number]} ")
+    is_ours = file in read_starter() or path == file
+    return "" if is_ours else path, "\n".join(lines)
+
+
+def _blank_starter(file: str, text: str) -> str:
+    ours = {line.strip() for line in read_starter().get(file, "").splitlines()}
+    ours |= list_scaffolded_lines()
+    return "\n".join("" if line.strip() in ours else line for line in text.split("\n"))
+
+
+def read_inputs(config_file: Path) -> Iterator[bytes]:
+    """Yield all of the owner's that can reach the site: files and their paths, settings with their variables, code."""
+    base = config_file.parent
+    config = read_config(config_file)
+    docs = find_published_folders(config_file)[0]
+    private = {docs / path for path in list_private(config_file)}
+    yield str(config).encode()
+    for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
+        yield _read_without_comments(path).encode()
+    for folder in find_published_folders(config_file):
+        for _, text in _read_published(folder, base, private):
+            yield INSTRUCTIONS.sub("", text).encode()
+        for file in (file for file in list_files(folder) if folder / file not in private):
+            yield os.fsencode(file)
+            if not _read_text(folder / file):  # large or packed
+                with suppress(Unreadable):  # the gate reports it
+                    yield from (block.data for block in read_blocks(folder / file))
+
+
+def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
+    """Return the files in which the owner can have written what the gate finds."""
+    docs = find_published_folders(config_file)[0]
+    search = Search(known, Publisher(decisions))
+    private = {docs / path for path in list_private(config_file)}
+    return OwnFiles(read_own_files(config_file, private), search, _name(docs, config_file.parent))
+
+
+def read_own_files(config_file: Path, skipped: Collection[Path] = ()) -> Iterator[tuple[str, str]]:
+    """Yield path and text of the owner's pages, templates and settings."""
+    base = config_file.parent
+    for path in _list_settings(base):
+        yield path.name, _read_without_comments(path)
+    for folder in find_published_folders(config_file):  # last, since a snippet can publish a whole file of settings
+        for path, text in _read_published(folder, base, skipped):
+            yield _name(path, base), text
+
+
+def _read_without_comments(path: Path) -> str:
+    """Return the text of a file. If it's YAML, its comments are left out, since they reach no page."""
+    text = _read_text(path)
+    if path.suffix not in (".yml", ".yaml"):
+        return text
+    try:
+        values = [range(token.start_mark.index, token.end_mark.index) for token in yaml.scan(text, yaml.CSafeLoader)]
+    except yaml.YAMLError:
+        return text
+    return _COMMENT.sub(lambda match: match[0] if any(match.start() in value for value in values) else "", text)
+
+
+def _list_settings(base: Path) -> list[Path]:
+    """Return the files beside `mkdocs.yml` that may have settings. A dump has the cluster's names, not the owner's."""
+    files = [path for path in sorted(base.glob("*.*")) if path.suffix in _SETTINGS and path.name != FILE]
+    return [path for path in files if (text := _read_text(path)) and not _MANIFEST.search(text)]
+
+
+def _read_published(folder: Path, base: Path, skipped: Collection[Path] = ()) -> Iterator[tuple[Path, str]]:
+    """Yield the text files in a folder, and those that its pages include with pymdownx.snippets."""
+    for path in sorted(folder.rglob("*")):
+        if path not in skipped and (text := _read_text(path)):
+            yield path, text
+            for snippet in SNIPPET.findall(text):
+                yield base / snippet, _read_text(base / snippet)
+
+
+def _read_text(path: Path) -> str:
+    """Return the text of a file; empty for pictures, large files and what can't be read."""
+    try:
+        if not path.is_file() or path.stat().st_size > _MAX_BYTES:
+            return ""
+        data = path.read_bytes()
+    except OSError:
+        return ""
+    text = to_text(data, "replace")
+    return "" if "\0" in text else text
+
+
+def _name(path: Path, base: Path) -> str:
+    return Path(os.path.relpath(path, base)).as_posix()

@@ -1,0 +1,228 @@
+"""The blocks that put an application or a reference list into the owner's pages."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
+
+from markupsafe import Markup
+
+from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.claims import NO_CLAIMS
+from kubefolio.facts.base import Missing
+from kubefolio.facts.merge import seen
+from kubefolio.model.applications import Application
+from kubefolio.model.reference import LISTINGS
+from kubefolio.pipeline.steps import MeasuredSite
+from kubefolio.privacy.aliases import if_public, is_hidden
+from kubefolio.rendering.pages.base import World, world_of
+from kubefolio.rendering.reference.application import frame_tables, render_own_rows, render_place
+from kubefolio.rendering.reference.named_kinds import is_unread
+from kubefolio.rendering.reference.shown import has_lists, list_listings, list_titles, open_lists
+from kubefolio.rendering.reference.table import HtmlTable
+from kubefolio.support.errors import PageError
+from kubefolio.support.language import tr, use_language
+from kubefolio.support.spelling import suggest
+
+BLOCKS = ("application", *LISTINGS)
+_HOW_TO_PUBLISH = (
+    "blocks only show what the public site has elsewhere. For the whole lists, add 'reference: publish' to public.yml"
+)
+_NEVER_PUBLIC = "only the private site lists the objects of a named kind. Move its block to a private page"
+_Warn = Callable[[str], None]
+
+
+class ReferenceBlocks:
+    """Renders those blocks for one build. A name that the cluster lacks is a warning, so a renaming freezes no site."""
+
+    def __init__(self, measured: MeasuredSite, advise: _Warn, names: ApplicationNames | None = None) -> None:
+        self._measured = measured
+        self._names = names or measured.open_names()
+        self._advise = advise
+
+    @cached_property
+    def _worlds(self) -> Mapping[str, World]:
+        """The data of each cluster, beginning with the portfolio's."""
+        measured = self._measured
+        clusters = {cluster.name: cluster for cluster in (measured.subject, *measured.edition.clusters)}
+        return {name: world_of(cluster, measured.site, NO_CLAIMS, {}) for name, cluster in clusters.items()}
+
+    def render(self, block: str, options: Mapping[str, object], page: str, warn: _Warn) -> Markup:
+        """Return a block for the page at this URL, or raise PageError if no cluster could answer its options."""
+        is_list = block != "application"
+        is_kind = block not in BLOCKS
+        _check_known(
+            "option",
+            options,
+            ("application", "namespace", "columns", "cluster") if is_list else ("name", "namespace", "cluster"),
+        )
+        columns = _split(options.get("columns"))
+        names = _split(options.get("application" if is_list else "name"))
+        namespaces = _split(options.get("namespace"))
+        if is_kind:
+            self._check_kind(block)
+        elif is_list:
+            _check_known("column", columns, list_titles(block))
+        elif not names:
+            raise PageError('it needs a name, as in portfolio("application", name="wiki")')
+        world = self._choose_world(str(options.get("cluster") or ""), names, block)
+        if is_kind:
+            columns = self._choose_columns(world, block, columns, warn)
+        elif not has_lists(world):
+            self._advise(_HOW_TO_PUBLISH)
+        with use_language(world.site.language):
+            if names and isinstance(world.applications, Missing):
+                return frame_tables((), [tr("The applications couldn't be read.")])
+            chosen = self._find_applications(world, names, warn)
+            unknown = list(self._describe_unknown(world, names, namespaces)) if world.site.is_private else []
+            namespaces = [self._find_namespace(world, namespace, warn) for namespace in namespaces]
+            if is_list:
+                of = chosen if names else None
+                return _render_list(world, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
+            chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
+            return _render_applications(world, chosen, page, unknown)
+
+    def _check_kind(self, name: str) -> None:
+        kinds = self._measured.catalogue.kinds
+        if name not in kinds:
+            problem = suggest("kind", name, kinds)
+            raise PageError(problem if problem.endswith("?") else f"{problem}. Add it to 'kinds' in mkdocs.yml")
+
+    def _choose_columns(self, world: World, key: str, columns: Sequence[str], warn: _Warn) -> list[str]:
+        """Return those of the columns that a named kind has. An upgrade of its CRD may remove one, which only warns."""
+        listings = list_listings(world)
+        if key not in listings:
+            if not world.site.is_private:
+                self._advise(_NEVER_PUBLIC)
+            return []
+        kind = listings[key].named_kind
+        known = list_titles(key, listings)
+        chosen = [column.lower() for column in columns]
+        for column in chosen if kind and kind.columns else ():  # only a live cluster tells which there are
+            try:
+                _check_known("column", [column], known)
+            except PageError as error:
+                warn(f"{key}: {error}")
+        return [column for column in chosen if column in known]
+
+    def render_unknown(self, names: Sequence[str]) -> Markup:
+        """Return the private site's note for another block, which leaves out the applications that no cluster has."""
+        world = self._choose_world("", names)
+        if not world.site.is_private or isinstance(world.applications, Missing):
+            return Markup()
+        unknown = [name for name in names if not self._names.find(name)]
+        with use_language(world.site.language):
+            return frame_tables((), self._describe_unknown(world, unknown, ()))
+
+    def _describe_unknown(self, world: World, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
+        """Yield the sentences about the names that a cluster lacks. They may be private."""
+        index = self._measured.edition.spellers[world.site.cluster].index
+        for name in names:
+            if not self._names.find(name, world.site.cluster):
+                yield tr("The application “{name}” is unknown.", name=name)
+                if likely := self._names.filter.guess_application(name, index):
+                    yield tr("It may now be called “{name}”.", name=likely)
+        for namespace in namespaces:
+            if self._is_wrong_namespace(world, namespace):
+                yield tr("The namespace “{name}” is unknown.", name=namespace)
+
+    def _choose_world(self, cluster: str, applications: Sequence[str], block: str = "") -> World:
+        """Return the cluster of this name; else the first one that has one of the applications, or the block's list."""
+        if cluster and "" in self._worlds:
+            raise PageError(f"unknown cluster '{cluster}'. Remove it: this site has only one")
+        if cluster:
+            _check_known("cluster", [cluster], self._worlds)
+            return self._worlds[cluster]
+        homes = {page.cluster for name in applications for page in self._names.find(name)}
+        homes = homes or {name for name, world in self._worlds.items() if block in list_listings(world)}
+        first = next((name for name in self._worlds if name in homes), self._measured.subject.name)
+        return self._worlds[first]
+
+    def _find_applications(self, world: World, names: Sequence[str], warn: _Warn) -> list[Application]:
+        """Return a cluster's applications with these names, and warn of each name that's wrong."""
+        speller = self._measured.edition.spellers[world.site.cluster]
+        chosen: list[Application] = []
+        for name in names:
+            chosen += world.by_name.get(speller.refer(name), ())
+            if problem := self._names.judge(name, world.site.cluster):
+                warn(problem)
+        return chosen
+
+    def _find_namespace(self, world: World, written: str, warn: _Warn) -> str:
+        """Return a namespace as this edition has it, and warn if it's neither known nor hidden."""
+        speller = self._measured.edition.spellers[world.site.cluster]
+        known = _list_namespaces(world)
+        if self._is_wrong_namespace(world, written):
+            problem = suggest("namespace", self._names.filter.mask(written), filter(if_public, known))
+            warn(problem if problem.endswith("?") else f"{problem}. Correct it, or remove the block")
+        return speller.refer_to_namespace(written, known)
+
+    def _is_wrong_namespace(self, world: World, written: str) -> bool:
+        speller = self._measured.edition.spellers[world.site.cluster]
+        known = _list_namespaces(world)
+        namespace = speller.refer_to_namespace(written, known)
+        return bool(known) and speller.cluster.has_real_names and namespace not in known and not is_hidden(namespace)
+
+    def lacks_namespace(self, written: str) -> bool:
+        """Return whether no cluster has a namespace. Only a build that read all real names can tell."""
+        return all(self._is_wrong_namespace(world, written) for world in self._worlds.values())
+
+
+def _split(option: object) -> list[str]:
+    """Return the names in an option: a list, or a text with commas."""
+    if isinstance(option, Iterable) and not isinstance(option, str):
+        return list(map(str, option))
+    return str(option or "").replace(",", " ").split()
+
+
+def _check_known(kind: str, names: Iterable[str], known: Collection[str]) -> None:
+    for name in names:
+        if name not in known:
+            problem = suggest(kind, name, known)
+            raise PageError(problem if problem.endswith("?") else f"{problem}. Choose one of: {', '.join(known)}")
+
+
+def _list_namespaces(world: World) -> set[str]:
+    namespaces = {row.namespace for table in open_lists(world).tables.values() for row in table.rows}
+    namespaces.update(namespace.name for namespace in seen(world.facts.namespaces))
+    namespaces.update(application.namespace for application in world.application_pages)
+    return namespaces
+
+
+def _render_applications(world: World, applications: Sequence[Application], page: str, unknown: list[str]) -> Markup:
+    parts = []
+    for application in applications:
+        parts += [render_place(world, application, linked_from=page), render_own_rows(world, application, page)]
+    if not parts:
+        return frame_tables((), unknown or [tr("There's nothing to list here.")])
+    return frame_tables(parts, unknown)
+
+
+def _render_list(
+    world: World,
+    key: str,
+    page: str,
+    applications: Sequence[Application] | None,
+    *,
+    namespaces: Sequence[str],
+    columns: Sequence[str],
+    unknown: list[str],
+) -> Markup:
+    lists = open_lists(world)
+    if key not in lists.tables:
+        is_private = world.site.is_private
+        return frame_tables((), [tr("This kind wasn't read here.") if is_private else tr("This list isn't public.")])
+    only = applications[0] if applications and len(applications) == 1 else None
+    rows = lists.select(key, only) if only else list(lists.tables[key].rows)
+    if applications is not None:
+        rows = [row for row in rows if set(applications).intersection(lists.find_applications(row.applications))]
+    rows = [row for row in rows if not namespaces or row.namespace in namespaces]
+    table = HtmlTable(lists, key, rows, page, columns=columns, names_application=not only).render()
+    sentences = [*unknown, *lists.describe_gaps([key], only)]
+    if world.is_partly_read and not only:
+        sentences.append(tr("This may be incomplete: a part of the repository wasn't read."))
+    if not (table or unknown or is_unread(lists.listings[key])):
+        sentences.insert(0, tr("There's nothing to list here."))
+    if not world.site.is_private:
+        sentences.append(tr("What's private is left out."))
+    return frame_tables([table], sentences)

@@ -1,0 +1,97 @@
+"""Find claims, measures and blocks that a built site shows as they were typed, so that nothing checked them."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from kubefolio.authoring.own_texts import SNIPPET, read_own_files
+from kubefolio.privacy.decoding import list_pages
+from kubefolio.rendering.mentions import NOT_PROSE
+from kubefolio.support.page_text import FRONT_MATTER, blank_code
+from kubefolio.support.text import line_at
+
+_SCHEME = r"(?i:claim|measure)s?:(?: |%20)*[\w./@-]+"
+_MACRO = r"\{\{-?\s*(?:(?:claim|measure|portfolio)\s*\(|facts\.)[^{}<\n]*(?:\}\})?"
+_LEFT = re.compile(
+    rf"""(?:\[[^\[\]<>\n]*)?(?P<link>\] ?[(\[] ?{_SCHEME}[)\]]?)|href=["']?(?P<address>{_SCHEME})|(?P<macro>{_MACRO})"""
+)
+_SIGNS = (b"claim:", b"claims:", b"measure:", b"measures:", b"{{")
+"""A page without these needs no closer look."""
+_IN_FRONT_MATTER = "Move it from the front matter into the page's text. Without 'title:', its '# heading' is the title"
+_OUTSIDE_PAGES = (
+    "Macros don't run in snippets, templates or settings. "
+    "Move it into a page, or into a file in docs/ that the page reads with {% include 'FILE' %}"
+)
+
+
+def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
+    """Yield file, line and advice for each piece of source text in the pages of a built site."""
+    texts: dict[str, str] = {}
+    reported = set()
+    for page in list_pages(site):
+        data = (site / page).read_bytes()
+        lower = data.lower()
+        if not any(sign in lower for sign in _SIGNS):
+            continue
+        for left in _LEFT.finditer(NOT_PROSE.sub("", data.decode(errors="replace"))):
+            typed = html.unescape(left["address"] or left[0])
+            if typed in reported:  # a title or a footer is on many pages
+                continue
+            reported.add(typed)
+            texts = texts or dict(read_own_files(config_file))
+            if place := _locate(_list_spellings(left), str(page), texts):
+                advice = _advise(left, place, texts)
+                yield f"{place}: {typed} is published as you typed it, and isn't checked. {advice}"
+
+
+def _is_front_matter(place: str, texts: Mapping[str, str]) -> bool:
+    path, _, line = place.rpartition(":")
+    front = FRONT_MATTER.match(texts.get(path, ""))
+    return front is not None and int(line) <= front[0].count("\n")
+
+
+def _is_page(place: str, texts: Mapping[str, str]) -> bool:
+    """Return whether a place is in one of the owner's Markdown files that no other one includes."""
+    path = place.rpartition(":")[0]
+    snippets = (snippet for text in texts.values() for snippet in SNIPPET.findall(text))
+    return path.endswith(".md") and not any(f"/{path}".endswith(f"/{Path(name).as_posix()}") for name in snippets)
+
+
+def _advise(left: re.Match[str], place: str, texts: Mapping[str, str]) -> str:
+    if left["macro"] and _is_front_matter(place, texts):
+        return _IN_FRONT_MATTER
+    if "portfolio" in (left["macro"] or ""):
+        return "Write it as a paragraph of its own, between empty lines"
+    if left["macro"] and not _is_page(place, texts):
+        return _OUTSIDE_PAGES
+    if left["macro"]:
+        return "It needs the 'macros' plugin, and 'render_macros: true' if that's off for this page"
+    return (
+        "Write [words](claim:id) or [number](measure:id) in the text of a page, not in a title, attribute or template"
+    )
+
+
+def _list_spellings(left: re.Match[str]) -> list[str]:
+    """Return how the owner may have typed it, the most telling way first."""
+    if address := left["address"]:
+        return [f'"{address}', f"'{address}", address.replace("%20", " ")]
+    return [html.unescape(left[0]), left["link"] or left["macro"].partition("&")[0]]
+
+
+def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> str:
+    """Return the owner's file and line, else the built page. Empty for an example: menus show code without its tags."""
+    stem = page.removesuffix(".html")
+    endings = (f"/{stem}.md", f"/{stem.removesuffix('/index')}.md")
+    paths = sorted(texts, key=lambda path: (not path.endswith(endings), len(path)))
+    for spelling in spellings:
+        holders = [path for path in paths if spelling in texts[path]]
+        for path in holders:
+            position = blank_code(texts[path]).find(spelling)
+            if position >= 0:
+                return f"{path}:{line_at(texts[path], position)}"
+        if holders:
+            return ""
+    return page

@@ -1,0 +1,1 @@
+"""The drafts and private files in docs/, which the public site must not get."""

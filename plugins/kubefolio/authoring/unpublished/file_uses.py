@@ -1,0 +1,193 @@
+"""Which of the owner's files a page includes or mentions. All paths are relative to docs/."""
+
+import glob
+import html
+import os
+import posixpath
+import re
+import unicodedata
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from fnmatch import fnmatchcase
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+from urllib.parse import unquote
+
+from kubefolio.authoring.links import resolve_link, rewrite_links
+from kubefolio.authoring.page_files import PAGE_SUFFIXES, read_leniently
+from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.support.page_text import blank_code_spans, blank_comments, blank_todos
+
+_TEXTS = (
+    *PAGE_SUFFIXES,
+    ".css",
+    ".html",
+    ".j2",
+    ".js",
+    ".json",
+    ".py",
+    ".svg",
+    ".txt",
+    ".webmanifest",
+    ".yaml",
+    ".yml",
+)
+_INCLUDE = re.compile(
+    r"""(?:(?<![;-])-+8<-+[ \t]|\{%[-+]?\s*(?:include[\w-]*|import|from|extends)|\bread_\w+\()\s*["']([^"'\n]+)"""
+    r"|-8<-+\n(.*?)-+8<-+$",
+    re.DOTALL | re.MULTILINE,
+)
+"""A snippet, an include of Jinja or of a plugin, or a block with a snippet on each line."""
+_WORD = re.compile(r"[^\W_](?:[\w.-]*[^\W_])?", re.ASCII)
+"""Some languages put no space before or after a file's name."""
+_COMPUTED_NAME = re.compile(r"(?<![\w.-])([\w.-]*)\{\{[^\n{}]*\}\}([\w.-]*\.\w+)")
+"""As `step{{ number }}.png`. Without a start, the rest of the name must be elsewhere in the page."""
+_NAME_IN_SENTENCE = re.compile(r"""(?<=\w\s)\**[\w./-]+\.\w+(?=\**[.,;:!?]?(?:\s(?!["'])|$))""")
+"""As in `It saves a.png.` What loads a file has some sign beside its name, or a link's title in quotes."""
+_URL = re.compile(r"https?://\S+")
+_PATTERN_SIGN = re.compile(r"[*?[(]")
+_ALTERNATIVES = re.compile(r"\{([^{}]*,[^{}]*)\}|@\(([^()]*)\)")
+_REPETITION = re.compile(r"[!+?*]\([^()]*\)")
+_EXCLUDE = re.compile(r"""(?:(?!%\}|\{%).)*?\sexclude=["']([^"'\n]+)[^%]*%\}""", re.DOTALL)
+"""The rest of an include that leaves out some of its pattern's files."""
+
+
+def links_by_name(config: Mapping[str, Any]) -> bool:
+    """Return whether a plugin such as autolinks or ezlinks finds a link's file by its name, in any folder."""
+    return any(plugin.endswith("links") for plugin in list_plugins(config))
+
+
+class FileUses:
+    """Follows includes and mentions from file to file."""
+
+    def __init__(self, base: Path, docs: Path, config: Mapping[str, Any], paths: Iterable[str]) -> None:
+        """Take the site's folder, its docs/, its `mkdocs.yml`, and the paths of all files in docs/."""
+        self._docs = docs
+        options = [config.get("markdown_extensions"), list_plugins(config)]
+        folders = (*find_values(options, "base_path"), *find_values(options, "include_dir"))
+        self._include_folders = [base, docs, *(base / folder for folder in folders)]
+        self.appended = set(self._locate(find_values(options, "auto_append"), ""))
+        """The snippets that every page gets."""
+        self._included = set[str]()
+        self._by_last_word = defaultdict[str, list[tuple[str, str]]](list)
+        self._paths = set(paths)
+        for path in self._paths:
+            name = _fold(posixpath.basename(path.removesuffix("/index.html")))
+            self._by_last_word[["", *_WORD.findall(name)][-1]].append((name, path))
+
+    def _read(self, path: str) -> str:
+        """Return the text of a file that can use others. Any that's included can; pictures and archives can't."""
+        is_text = path.endswith(_TEXTS) or path in self._included
+        return blank_todos(read_leniently(self._docs / path)) if is_text else ""
+
+    def _locate(self, names: Iterable[str], source: str) -> Iterator[str]:
+        """Yield the files that includes in a source can mean. A colon begins a snippet's lines or section."""
+        for name in names:
+            for folder in (*self._include_folders, self._docs / posixpath.dirname(source)):
+                if files := _expand(folder, name.strip().partition(":")[0]):
+                    yield from (Path(os.path.relpath(file, self._docs)).as_posix() for file in files)
+                    break
+
+    def find_included(self, text: str, source: str) -> Iterator[str]:
+        """Yield the files that the text of a source includes."""
+        for include in _list_includes(text):
+            option = _EXCLUDE.match(text, include.end())
+            excluded = self._locate([option[1]] if option else [], source)
+            yield from set(self._locate("".join(include.groups("")).splitlines(), source)).difference(excluded)
+
+    def list_included(self, sources: Iterable[str]) -> dict[str, str]:
+        """Return each file that the sources include, at any depth, with the file that names it."""
+        included: dict[str, str] = {}
+        waiting = sorted(sources)
+        while waiting:
+            source = waiting.pop()
+            for path in sorted(set(self.find_included(self._read(source), source)) - included.keys()):
+                included[path] = source
+                self._included.add(path)
+                waiting.append(path)
+        return included
+
+    def list_mentioned(
+        self, sources: Iterable[str], among: Collection[str], text: str = "", *, counts_prose: bool = True
+    ) -> set[str]:
+        """Return the files among some whose name is in the sources or in a text, or in a file that those mention.
+
+        Without `counts_prose`, a name doesn't count in a page's comments, in its inline code, or between plain words.
+        """
+        mentioned = set(self.find_names(text)).intersection(among)
+        waiting = [*sources, *mentioned] if among else []
+        while waiting:
+            source = waiting.pop()
+            new = set(self.find_names(self._read(source))).intersection(among) - mentioned
+            if new and source.endswith(PAGE_SUFFIXES):
+                page = self._read(source)
+                new &= self.find_meant(page if counts_prose else self._drop_prose(page), source)
+            mentioned |= new
+            waiting += new
+        return mentioned
+
+    def _drop_prose(self, page: str) -> str:
+        """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""
+
+        def drop(word: re.Match[str]) -> str:
+            return "" if any(self.find_names(word[0])) else word[0]  # not the v1.8 of `Talos v1.8 upgrade.png`
+
+        shown = blank_comments(page)
+        return "\n".join((_NAME_IN_SENTENCE.sub(drop, blank_code_spans(shown)), *_URL.findall(shown)))
+
+    def find_meant(self, text: str, page: str) -> set[str]:
+        """Return the files that a page names. Editors call each pasted picture image.png, so a link means its own."""
+        linked = set()
+
+        def take(target: str) -> str:
+            path = resolve_link(target, posixpath.dirname(page))
+            if path not in self._paths:
+                return target
+            linked.add(path)
+            return "-"
+
+        return set(self.find_names(rewrite_links(text, take))) | linked
+
+    def find_names(self, text: str) -> Iterator[str]:
+        """Yield the files whose name is in a text, in whatever folder they are. An index.html has its folder's."""
+        text = _fold(unquote(html.unescape(text)))
+        text = re.sub(r"\\(?=\W|_)", "", text)  # an escape of Markdown or of a shell
+        for word in self._by_last_word.keys() & _WORD.findall(text):
+            yield from (path for name, path in self._by_last_word[word] if name in text)
+        for start, end in _COMPUTED_NAME.findall(text) if "{{" in text else ():
+            for files in self._by_last_word.values():
+                fitting = ((name, path) for name, path in files if fnmatchcase(name, f"{start}*{end}"))
+                yield from (path for name, path in fitting if start or name.removesuffix(end) in text)
+
+
+@lru_cache(maxsize=4096)
+def _list_includes(text: str) -> tuple[re.Match[str], ...]:
+    """Return the includes in a text. A build asks many times."""
+    return tuple(_INCLUDE.finditer(text))
+
+
+def _fold(name: str) -> str:
+    """Return a name as macOS and Windows compare it."""
+    return unicodedata.normalize("NFC", name).lower()
+
+
+def _expand(folder: Path, name: str) -> list[Path]:
+    """Return the file that an include names, or all that its pattern may match, as `ops/*.md` or `{a,b}.md`."""
+    if choice := _ALTERNATIVES.search(name):
+        options = re.split("[,|]", choice[1] or choice[2])
+        return [file for option in options for file in _expand(folder, name.replace(choice[0], option, 1))]
+    names = [name]
+    if _PATTERN_SIGN.search(name) and not name.startswith("/"):
+        names += glob.glob(_REPETITION.sub("*", name), root_dir=folder, recursive=True)  # noqa: PTH207  # takes `..`
+    return [folder / each for each in names if os.path.isfile(folder / each)]  # noqa: PTH113  # Path fails at long names
+
+
+def find_values(options: object, key: str) -> Iterator[str]:
+    """Yield the values of an option, at any depth."""
+    if isinstance(options, dict):
+        value = options.get(key) or []
+        yield from map(str, value if isinstance(value, list) else [value])
+        options = list(options.values())
+    for inner in options if isinstance(options, list) else ():
+        yield from find_values(inner, key)

@@ -1,0 +1,82 @@
+"""The recipe for the owner's own pipeline: it builds the site as ours does for Pages, and their image copies that."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+from kubefolio.cli.deploy.writers.own_build import (
+    find_deploy_command,
+    is_dockerfile,
+    list_own_builds,
+    list_own_files,
+    list_site_images,
+    locate_in_context,
+    read_code,
+    runs_kubefolio,
+)
+from kubefolio.cli.deploy.writers.pipelines import find_site_dir, render_own_steps
+from kubefolio.cli.deploy.writers.record import name_snapshot
+from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.settings import Settings
+from kubefolio.publish.seal import SEAL
+from kubefolio.support.frozen import frozen
+
+_BUILDS_IMAGE = re.compile(r"docker|buildah|podman|kaniko|nerdctl|buildctl")
+_PATH_FILTER = re.compile(r"\b(paths|changes):")
+
+
+@frozen
+class _Image:
+    """A Dockerfile that has to copy the finished site."""
+
+    dockerfile: str
+    site: str
+    """The site's folder in the build's context."""
+    dockerignore: str
+    """Empty if there's none."""
+
+
+def render_recipe(repository: Repository, settings: Settings, *, with_steps: bool, with_schedule: bool) -> str:
+    """Return the parts that are asked for, and those that the owner's files still lack; empty if there are none."""
+    site_dir = find_site_dir()
+    dockerfiles = list_site_images(repository, site_dir)
+    unchanged = [file for file in dockerfiles if SEAL not in read_code(file) and not runs_kubefolio(file)]
+    commands = {file.as_posix(): find_deploy_command(file) for file in list_own_builds(repository)}
+    pipelines = list_site_pipelines(repository)
+    only_pipeline = pipelines[0] if len(pipelines) == 1 else None
+    return render_own_steps(
+        repository,
+        settings,
+        with_steps=with_steps,
+        with_schedule=with_schedule,
+        pipeline=only_pipeline.as_posix() if only_pipeline else "",
+        is_other_ci=only_pipeline and not repository.is_gitlab and only_pipeline.parent.name != "workflows",
+        runs_for_forks=any("pull_request" in read_code(file) for file in pipelines),
+        filters_paths=any(_PATH_FILTER.search(read_code(file)) for file in pipelines),
+        job=f"build-{repository.slug}-site" if repository.slug else "build-site",
+        images=[_describe_image(file, site_dir, repository) for file in unchanged],
+        has_image=bool(dockerfiles),
+        seal=SEAL,
+        deploy_commands={file: command for file, command in commands.items() if command},
+        pages_branch=read_config(Path("mkdocs.yml")).get("remote_branch") or "gh-pages",
+        snapshot=name_snapshot(),
+    ).strip("\n")
+
+
+def list_site_pipelines(repository: Repository) -> list[Path]:
+    """Return the owner's pipelines that may publish the site: those that build it, or else an image."""
+    pipelines = [file for file in list_own_files(repository) if not is_dockerfile(file)]
+    builds = list_own_builds(repository)
+    building_site = [file for file in pipelines if file in builds]
+    building_image = [file for file in pipelines if _BUILDS_IMAGE.search(read_code(file))]
+    has_image = list_site_images(repository, find_site_dir())
+    return list(filter(runs_kubefolio, pipelines)) or (building_image if has_image else []) or building_site
+
+
+def _describe_image(dockerfile: Path, site_dir: str, repository: Repository) -> _Image:
+    context = repository.root if ".." in dockerfile.parts else Path()
+    ignore_files = (Path(f"{dockerfile}.dockerignore"), context / ".containerignore", context / ".dockerignore")
+    dockerignore = next((file.as_posix() for file in ignore_files if file.exists()), "")
+    return _Image(dockerfile.as_posix(), locate_in_context(site_dir, dockerfile, repository), dockerignore)

@@ -1,0 +1,1 @@
+"""Write a new site, or add kubefolio to an existing one."""

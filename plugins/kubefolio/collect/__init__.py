@@ -1,0 +1,1 @@
+"""Read the clusters of a site, and make the edition that it shows."""

@@ -1,0 +1,57 @@
+"""How a site is being built, which decides what may stop it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import field
+from pathlib import Path
+
+from kubefolio.support.frozen import frozen
+
+
+@frozen
+class Policy:
+    """What the command that builds a site asks for. The defaults are those of a plain `mkdocs build`."""
+
+    is_strict: bool = False
+    """A failed claim, a failed source or a mistake on a page stops the build."""
+    stays_online: bool = False
+    """Only private data stops the build, or a site that can't be built."""
+    is_serving: bool = False
+    """It's a preview: facts are reused between builds, and nothing is recorded or signed."""
+    accepts_loss: bool = False
+    """The new site may lack what can't be read any more."""
+    readable_before: Mapping[str, Collection[str]] = field(default_factory=dict)
+    """The kinds of facts in the site that gets replaced, by cluster."""
+    last_data: Path | None = None
+    """Folder with the last data of a server, whose clone moves with each commit. By default, the site has one."""
+    is_trial: bool = False
+    """The site is thrown away once it's scanned."""
+    served: Path | None = None
+    """The public site that stays online if this build stops."""
+    nginx_allows: Mapping[str, Sequence[str]] | None = None
+    """What the chart's values add to the Content-Security-Policy; None unless the site is built for nginx."""
+    is_first_page: bool = False
+    """Visitors have no site until this build ends, so it leaves past commits to the next one."""
+    site_dir: str = ""
+    """The folder that the command writes the site to, if it names one."""
+    is_gh_deploy: bool = False
+    """MkDocs pushes the site as soon as it's built."""
+    ids_before: Mapping[str, str] = field(default_factory=dict)
+    """The ID of each cluster in the site that gets replaced."""
+    polls_metrics: bool = False
+    """The preview builds again when metrics arrive, so no build waits for them."""
+
+    @property
+    def shows_last_data(self) -> bool:
+        """Return whether the last data stands in for a source that fails."""
+        return self.is_serving or self.stays_online or self.last_data is not None
+
+    @property
+    def leaves_traces(self) -> bool:
+        """Return whether the build adds to the history, and asks for a signature."""
+        return not (self.is_serving or self.is_trial)
+
+
+DEFAULT = Policy()
+STRICT = Policy(is_strict=True)

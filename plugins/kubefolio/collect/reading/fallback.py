@@ -1,0 +1,109 @@
+"""Use a snapshot's readings where live ones failed."""
+
+from __future__ import annotations
+
+import shlex
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from kubefolio.collect.callbacks import Warn
+from kubefolio.collect.reading.collected import open_newest
+from kubefolio.collect.reading.losses import is_other_cluster
+from kubefolio.collect.reading.named_kinds import complete_named
+from kubefolio.collect.reading.snapshots import Snapshot
+from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.merge import seen
+from kubefolio.facts.metrics import QueryResult
+from kubefolio.facts.problems import is_failure, sum_up_by_reason
+from kubefolio.facts.traffic import TRAFFIC
+from kubefolio.privacy.aliases import AliasSettings
+from kubefolio.sources.gitops.files import git
+from kubefolio.sources.prometheus.traffic import lacks_routes
+from kubefolio.support.errors import SettingsError, SnapshotError, SourceError
+
+
+def open_untracked(path: Path, aliases: AliasSettings) -> Snapshot:
+    """Return what a snapshot has, or its collector's if that's newer.
+
+    Raises:
+        SnapshotError: it can't be read.
+        SettingsError: it has private data and Git tracks it.
+    """
+    snapshot = open_newest(path, aliases)
+    if snapshot.facts.edition == "private" and not snapshot.facts.example:
+        refuse_tracked(path)
+    return snapshot
+
+
+def refuse_tracked(path: Path) -> None:
+    """Raise an error if Git tracks a file with private data."""
+    with suppress(SourceError):  # Git doesn't know the file, or there's no repository
+        git.run(path.absolute().parent, ["ls-files", "--error-unmatch", "--", path.name], timeout_s=10)
+        text = "has private data, but Git tracks it. Take it out"
+        command = f"git rm --cached {shlex.quote(path.name)}"
+        raise SettingsError(f"{path}: {text}: {command}\nIf you pushed it, its history has them too.")
+
+
+def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot | None:
+    """Return the snapshot, if there is one and a live reading failed."""
+    values = [reading.value for _, reading in readings(live)]
+    values += [result.series for result in seen(live.queries)]
+    values += [kind.counts.value for kind in live.named_kinds]
+    if not path.exists() or not any(map(is_failure, values)):
+        return None
+    recorded = open_untracked(path, aliases)
+    if recorded.facts.example:
+        raise SnapshotError(f"{path}: is the demo's snapshot. Save your own: kubefolio snapshot")
+    if is_other_cluster(recorded.facts, live):
+        raise SnapshotError(f"{path}: is from another cluster. Save it again: kubefolio snapshot --accept-loss")
+    return recorded
+
+
+def fall_back(live: FactSet, snapshot: FactSet, warn: Warn) -> FactSet:
+    """Replace failed live readings by the snapshot's. Resources that are now forbidden or absent stay Missing."""
+    answers = _fall_back_on_answers(live.queries, snapshot.queries, warn, adds_traffic=lacks_routes(live))
+    replacements: dict[str, Any] = {"queries": answers, "named_kinds": complete_named(live, snapshot, _replace_failed)}
+    for name, reading in readings(live):
+        if is_failure(reading.value):
+            replacements[name] = _replace_failed(reading, getattr(snapshot, name))
+    groups = live.groups if snapshot.groups is None else (*snapshot.groups, *(live.groups or ()))
+    corrections = live.corrections or snapshot.corrections
+    roles = (*snapshot.roles, *live.roles) if "deployments" in replacements else live.roles
+    return msgspec.structs.replace(live, groups=groups, roles=roles, corrections=corrections, **replacements)
+
+
+def _replace_failed(live: Reading[Any], recorded: Reading[Any]) -> Reading[Any]:
+    return (stand_in(recorded, live.value) or live) if is_failure(live.value) else live
+
+
+def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:
+    """Return a snapshot's reading with the failure that it replaces; None if the snapshot has none either."""
+    if isinstance(recorded.value, Missing) and recorded.value.cause != "absent":  # not installed is an answer
+        return None
+    origin = msgspec.structs.replace(recorded.origin, from_snapshot=True, failure=missing)
+    return Reading(recorded.value, origin)
+
+
+def _fall_back_on_answers(
+    live: Reading[QueryResult], recorded: Reading[QueryResult], warn: Warn, *, adds_traffic: bool
+) -> Reading[QueryResult]:
+    """Return the live query results, with the snapshot's result for each query that failed."""
+    known = {result.id: result for result in seen(recorded) if not isinstance(result.series, Missing)}
+    answers = []
+    failures = []
+    for result in seen(live):
+        is_remembered = result.uptime and result.uptime.spans
+        if is_failure(result.series) and result.id in known and not is_remembered:
+            failures.append(f"prometheus: query {result.id}: {result.series.missing}")
+            answers.append(msgspec.structs.replace(known[result.id], from_snapshot=True, detail=result.detail))
+        else:
+            answers.append(result)
+    for failure in sum_up_by_reason(failures):
+        warn(failure)
+    if adds_traffic and TRAFFIC in known:  # it wasn't asked for
+        answers.append(msgspec.structs.replace(known[TRAFFIC], from_snapshot=True))
+    return Reading(live.value if isinstance(live.value, Missing) else tuple(answers), live.origin)

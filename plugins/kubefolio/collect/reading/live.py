@@ -1,0 +1,193 @@
+"""Read the live sources of one cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from kubefolio.collect.callbacks import Progress, Warn, ignore
+from kubefolio.config.settings import SourcesSettings
+from kubefolio.facts.base import Missing, Origin, Reading
+from kubefolio.facts.editions import Mark
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import KUBERNETES, NO_CLUSTER, FactSet, forget_results
+from kubefolio.facts.grouping.corrections import Split
+from kubefolio.facts.metrics import Query
+from kubefolio.facts.named_kinds import NamedKind, lose_kinds
+from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
+from kubefolio.facts.problems import SourceProblem, sum_up_charts
+from kubefolio.measures import Catalogue
+from kubefolio.model.zones import locate, state_exposure
+from kubefolio.privacy.columns import list_columns
+from kubefolio.privacy.transform import Step, Transform
+from kubefolio.sources import kubernetes, prometheus
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.errors import SourceError
+from kubefolio.support.files import cache_folder
+from kubefolio.support.progress import report_progress
+from kubefolio.support.terminal import is_ci_job
+
+if TYPE_CHECKING:
+    from kubefolio.sources.gitops.reader import GitopsFacts
+
+MAX_TEXT = 2000
+"""Longer texts are cut: no name or image is that long, and hostile ones would take minutes to search."""
+_MAX_NAMED = 3
+"""Files over a limit that get a warning of their own."""
+
+
+def _choose_cut(mark: Mark, _place: str) -> Step | None:
+    """Return what shortens a text; a README has a limit of its own."""
+    return None if mark is Mark.README else lambda text: text[:MAX_TEXT]
+
+
+def _shorten(facts: FactSet) -> FactSet:
+    columns = (column for column in list_columns(facts) if column.mark is not Mark.README)
+    if all(max(map(len, column.texts)) <= MAX_TEXT for column in columns):
+        return facts
+    cut = Transform(_choose_cut, hides=False).compile(FactSet)
+    return cut(facts) if cut else facts
+
+
+GITOPS_FIELDS = {
+    "repository": "repository",
+    "declared_applications": "declared",
+    "declared_application_sets": "sets",
+    "retired_applications": "retired",
+    "application_versions": "versions",
+    "delivery_steps": "order",
+    "history": "history",
+    "documents": "documents",
+    "document_problems": "problems",
+}
+"""FactSet field → field of the GitOps reader's result."""
+
+
+def read_sources(
+    sources: SourcesSettings,
+    catalogue: Catalogue,
+    now: datetime,
+    progress: Progress,
+    warn: Warn,
+    *,
+    recall: Callable[[FactSet], Memory] | None = None,
+    splits: tuple[Split, ...] = (),
+    exposure: StatedExposure | None = None,
+    kinds: Sequence[str] = (),
+) -> FactSet:
+    """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
+
+    `recall` returns the uptime that's already known of a cluster, and `exposure` helps to tell its public services.
+    """
+    fields: dict[str, Any] = {}
+    if sources.kubernetes:
+        fields |= kubernetes.read(sources.kubernetes, now, progress, warn, kinds)
+    if sources.gitops:
+        # The cluster decides the named kinds. Git only needs them then to keep their objects out of its cache.
+        warn_of_named = ignore if sources.kubernetes else warn
+        fields = (
+            _read_gitops(sources.gitops, now, progress, warn, splits, kinds=kinds, warn_of_named=warn_of_named) | fields
+        )
+    if kinds:
+        from kubefolio.privacy.cells import clean_kind  # noqa: PLC0415  # few sites need it
+
+        named = fields.get("named_kinds") or lose_kinds(kinds, NO_CLUSTER, KUBERNETES.origin)
+        fields["named_kinds"] = tuple(map(clean_kind, named))
+    cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
+    if not sources.prometheus:
+        return cluster
+    memory = recall(cluster) if recall else NO_MEMORY
+    return add_metrics(
+        cluster,
+        sources.prometheus,
+        sources.kubernetes,
+        catalogue.queries,
+        now,
+        progress=progress,
+        memory=memory,
+        exposure=exposure,
+    )
+
+
+def add_metrics(
+    cluster: FactSet,
+    source: prometheus.PrometheusSettings,
+    api: KubernetesSettings | None,
+    queries: tuple[Query, ...],
+    now: datetime,
+    *,
+    progress: Progress = ignore,
+    memory: Memory = NO_MEMORY,
+    exposure: StatedExposure | None = None,
+) -> FactSet:
+    """Return a cluster's facts with the answers of Prometheus. Those about the past are kept for the next command."""
+    stated = state_exposure(cluster, exposure)
+    answers = prometheus.read(
+        source,
+        queries,
+        now,
+        progress,
+        kubernetes=api,
+        cluster=locate(stated),
+        memory=memory,
+        cache_dir=None if is_ci_job() else cache_folder(),
+    )
+    forget_results(stated)
+    return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
+
+
+def _read_gitops(
+    source: GitopsSettings,
+    now: datetime,
+    progress: Progress,
+    warn: Warn,
+    splits: tuple[Split, ...],
+    *,
+    kinds: Sequence[str],
+    warn_of_named: Warn,
+) -> dict[str, Any]:
+    from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
+
+    origin = Origin("gitops", source.path or "/", now)
+    told: list[str] = []
+    report_progress("following the repository's manifests")
+    try:
+        repository = read_repository(source, cache_folder(), told.append, splits, kinds, warn_of_named)
+    except SourceError as error:
+        warn(SourceProblem.of_error("gitops", error))
+        failure = Missing(error.reason, "failed")
+        return {
+            **dict.fromkeys(GITOPS_FIELDS, Reading[Any](failure, origin)),
+            "named_kinds": lose_kinds(kinds, failure, origin),
+        }
+    finally:
+        for warning in sum_up_charts(told):
+            warn(warning)
+    progress("repository")
+    over_limit = [problem for problem in repository.problems if problem.kind_of_problem == "limit"]
+    for problem in over_limit[:_MAX_NAMED]:
+        warn(f"gitops: {problem.file}: {problem.message}")
+    if others := over_limit[_MAX_NAMED:]:
+        warn(f"gitops: and {len(others)} more at a limit")
+    named = tuple(_add_origin(kind, origin) for kind in repository.named_kinds)
+    return {**list_gitops_readings(repository, origin), "named_kinds": named}
+
+
+def _add_origin(kind: NamedKind, origin: Origin) -> NamedKind:
+    origin = msgspec.structs.replace(origin, partial=kind.counts.origin.partial)
+    return msgspec.structs.replace(kind, counts=Reading(kind.counts.value, origin))
+
+
+def list_gitops_readings(repository: GitopsFacts, origin: Origin) -> dict[str, Reading[Any]]:
+    """Return what the GitOps reader found, by the fields of a FactSet."""
+    fields = {}
+    for field, name in GITOPS_FIELDS.items():
+        value = getattr(repository, name)
+        if value is None:
+            value = Missing("the repository has no history that could be read", "not-reported")
+        fields[field] = Reading(value if isinstance(value, tuple | Missing) else (value,), origin)
+    return fields

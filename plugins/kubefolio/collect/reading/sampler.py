@@ -1,0 +1,185 @@
+"""The samples of a track record. A past commit is read once: the cache and the history keep its sample."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from datetime import date, timedelta
+from itertools import dropwhile
+from typing import TYPE_CHECKING, Any
+from zlib import crc32
+
+import msgspec
+from msgspec.structs import replace
+
+from kubefolio.collect.callbacks import Remark, Warn, ignore
+from kubefolio.collect.edition import make_redactor
+from kubefolio.collect.reading.live import list_gitops_readings
+from kubefolio.config.settings import Settings, TrackRecordSettings
+from kubefolio.facts.base import Origin
+from kubefolio.facts.factset import FactSet, fields_of, forget_results
+from kubefolio.facts.track_record import Sample
+from kubefolio.model.applications import Application
+from kubefolio.model.track_record import take_sample
+from kubefolio.privacy.track_record import sum_decisions
+from kubefolio.sources.gitops.files.checkout import has_uncommitted_manifests
+from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
+from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.sources.gitops.files.timeline import Timeline
+from kubefolio.support.cache import read_cached, write_cached
+from kubefolio.support.errors import SourceError
+from kubefolio.support.files import cache_folder
+from kubefolio.support.progress import Wait, as_one_step
+
+if TYPE_CHECKING:
+    from kubefolio.sources.gitops.reader import GitopsFacts
+
+_DAY = timedelta(days=1)
+_PRESENT = "present"
+"""The cache's key for the last commit. Past samples have their commit's ID."""
+_SHALLOW = (
+    "track record: samples are missing, because the clone is shallow. Fetch all commits (git.depth: 0 in the chart's "
+    "values, fetch-depth: 0 on GitHub, GIT_DEPTH: 0 on GitLab), or commit the history.jsonl of a build that has them"
+)
+_YOUNG = "track record: the block stays empty until a whole calendar month lies between its start and the last commit"
+
+
+def _sum(value: object) -> int:
+    return crc32(repr(value).encode())
+
+
+class Sampler:
+    """Finds the sample of a day in the cache or the history, and reads those that neither has."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        source: GitopsSettings,
+        timeline: Timeline,
+        recorded: Mapping[date, Sample],
+        warn: Warn,
+    ) -> None:
+        """Take a repository's timeline, and the samples of the history."""
+        self._settings = settings
+        self._track = settings.track_record or TrackRecordSettings()
+        self._source = source
+        self._timeline = timeline
+        self._warn = warn
+        by_hand = source.applied_by_hand or ()
+        self._options = _sum((source.path, source.environment, settings.decisions.names.hide, *by_hand))
+        self._recorded = {day: sample for day, sample in recorded.items() if sample.options == self._options}
+        self._file = cache_folder() / "gitops" / f"{cache_name(source.url)}-{self._options}.samples"
+        self._cached = msgspec.msgpack.decode(read_cached(self._file) or b"\x80", type=dict[str, Sample])
+
+    def find_start(self) -> date:
+        """Return the first day that counts, and ask for it if the repository may be a fork."""
+        first = self._timeline.days[0] + _DAY
+        if self._timeline.is_shallow:
+            first = min((first, *self._recorded))
+        if self._track.since:
+            return max(first, self._track.since + _DAY)
+        if taken_over := self._timeline.taken_over:
+            self._warn(
+                f"track record: others made the commits before {taken_over}, so it starts there. Say when the "
+                f"repository became yours with this option: track_record: {{since: {taken_over}}}"
+            )
+            return taken_over + _DAY
+        return first
+
+    def list_samples(self, days: Sequence[date]) -> tuple[Sample, ...]:
+        """Return a sample for each day from the first known one on. That of an unknown day is empty and incomplete."""
+        timeline = self._timeline
+        known = (self._find(day) or Sample(day) for day in days)
+        samples = list(dropwhile(lambda sample: not sample.commit, known))
+        lacks_commits = any(not (sample.commit or timeline.find_commit(sample.day)) for sample in samples)
+        if len(days) <= 1 or lacks_commits:
+            self._warn(_SHALLOW if timeline.is_shallow else _YOUNG)
+        start = self._track.since or timeline.taken_over or date.min
+        if samples and timeline.is_shallow and start < timeline.days[0] < samples[0].day:
+            samples[0] = replace(samples[0], is_cut=True)
+        return tuple(samples)
+
+    def take_present(self, facts: FactSet, past: Sequence[Sample], *, may_read: bool) -> Sample:
+        """Return the sample of the last commit, with only the software of past samples."""
+        day = self._timeline.days[-1]
+        present = self._cached.get(_PRESENT)
+        if present is None or present.commit != _sum(self._timeline.commits[-1]):
+            present = self._sample_last_commit(facts, may_read=may_read) or Sample(day)
+        known = {sighting.software for sample in past for sighting in sample.sightings}
+        sightings = tuple(sighting for sighting in present.sightings if sighting.software in known)
+        return Sample(day, is_complete=present.is_complete, sightings=sightings)
+
+    def _sample_last_commit(self, facts: FactSet, *, may_read: bool) -> Sample | None:
+        """Take the sample from the facts, which were just read, unless they have uncommitted changes."""
+        day = self._timeline.days[-1] + _DAY
+        if has_uncommitted_manifests(self._source, cache_folder()):
+            self.read([day] if may_read else [])
+            return self._find(day)
+        from_git = FactSet(**{field: getattr(facts, field) for field in fields_of("gitops")})
+        present = take_sample(from_git, day, self._choose_hidden(from_git))
+        present = replace(present, commit=_sum(self._timeline.commits[-1]))
+        forget_results(from_git)
+        self._keep(_PRESENT, present)
+        return present
+
+    def _keep(self, key: str, sample: Sample) -> None:
+        self._cached[key] = sample
+        write_cached(self._file, msgspec.msgpack.encode(self._cached))
+
+    def _find(self, day: date) -> Sample | None:
+        """Return a day's sample if it's known. Where a shallow clone has no commit, the history is taken on trust."""
+        recorded = self._recorded.get(day)
+        commit = self._timeline.find_commit(day)
+        if not commit:
+            return recorded
+        if commit in self._cached:
+            return replace(self._cached[commit], day=day)
+        withheld_by = sum_decisions(self._settings.decisions) if self._settings.edition == "public" else 0
+        if recorded and recorded.commit == _sum(commit) and recorded.withheld_by in (0, withheld_by):
+            return replace(recorded, is_cut=False)
+        return None
+
+    def list_unread(self, days: Sequence[date]) -> list[date]:
+        """Return the days that have a commit and no sample."""
+        return [day for day in days if self._timeline.find_commit(day) and not self._find(day)]
+
+    def read(self, days: Sequence[date]) -> None:
+        """Read the commits that have no sample until the time is up, the newest first."""
+        unread = {self._timeline.find_commit(day): day for day in reversed(self.list_unread(days))}
+        if not unread:
+            return
+        from kubefolio.sources.gitops.reader import open_past  # noqa: PLC0415  # slow to import
+
+        self._warn(Remark(f"track record: reading past commits, {len(unread)} in all. Each is only read once"))
+        deadline = time.monotonic() + self._track.timeout_s
+        with open_past(self._source, cache_folder(), self._timeline.commits[-1]) as read_commit:
+            for number, (commit, day) in enumerate(unread.items(), start=1):
+                with as_one_step(Wait(f"reading the track record, commit {number} of {len(unread)}")):
+                    self._keep_sample(read_commit, commit, day)
+                if number < len(unread) and time.monotonic() > deadline:
+                    self._warn(
+                        f"track record: {len(self.list_unread(days))} of {len(days)} samples aren't read yet, and "
+                        "the next run continues with them. To allow more time, raise track_record.timeout_s"
+                    )
+                    return
+
+    def _keep_sample(self, read_commit: Callable[[str], GitopsFacts], commit: str, day: date) -> None:
+        """Put a commit's sample into the cache, unless Git fails: then the next run tries again."""
+        try:
+            readings: dict[str, Any] = list_gitops_readings(read_commit(commit), Origin("gitops", ""))
+        except SourceError as error:
+            if error.reason != NOT_THERE:
+                self._warn(f"track record: the sample of {day} is left out: {error}")
+                return
+            readings = {}
+        facts = FactSet(**readings)
+        sample = take_sample(facts, day, self._choose_hidden(facts))
+        forget_results(facts)
+        self._keep(commit, replace(sample, commit=_sum(commit), options=self._options))
+
+    def _choose_hidden(self, facts: FactSet) -> Callable[[Application], bool]:
+        """Return whether `public.yml` hides an application of a commit. Later, its name is no longer known."""
+        if not self._settings.decisions.names.hide:
+            return lambda _: False
+        names = make_redactor(self._settings, (facts,), ignore).names
+        return lambda application: names.hides(application.namespace, application.name, *application.former_names)

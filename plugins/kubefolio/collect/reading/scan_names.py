@@ -1,0 +1,92 @@
+"""The names that the scan looks for: those that this run read, that the site remembers, and of encrypted snapshots."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from kubefolio.collect.edition import Edition, list_scan_names
+from kubefolio.collect.reading.collected import open_newest
+from kubefolio.collect.reading.losses import find_shortfall, is_other_cluster, list_lacking
+from kubefolio.collect.reading.snapshots import Snapshot
+from kubefolio.collect.stated.statements import add_statements
+from kubefolio.config.settings import Settings
+from kubefolio.facts.base import UNREAD, Missing, Reading
+from kubefolio.facts.factset import FactSet, cluster_of, readings
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
+from kubefolio.support.errors import KubefolioError, SnapshotError
+
+
+def recall_names(settings: Settings, files: Iterable[Path], read: Iterable[FactSet]) -> Iterator[Snapshot]:
+    """Yield the last data in some files, with its names. A later, complete reading makes a file obsolete."""
+    later = [facts for facts in read if facts.edition == "private"]
+    for file in files:
+        with suppress(SnapshotError):  # the last line says that names are missing
+            facts = read_snapshot(file)
+            same = [other for other in later if cluster_of(other) == cluster_of(facts) != ""]
+            if all(list_lacking(other, facts) for other in same):
+                later.append(facts)
+                name = file.name.partition(".")[0]
+                own = settings.of_cluster(name) if name in settings.clusters else settings
+                stated = add_statements(facts, own, may_be_old=True, is_unattended=True)
+                yield Snapshot(facts, list_scan_names(settings, stated))
+
+
+def open_for_names(facts: FactSet, settings: Settings, config_file: Path) -> Snapshot | None:
+    """Return a cluster's encrypted snapshot if its facts lack names, even if only the pipeline builds from that."""
+    file = Path(settings.snapshot or "")
+    if not (is_encrypted(file) or settings.cluster_names):
+        file = config_file.with_name(ENCRYPTED_FILE)
+    if is_encrypted(file):
+        with suppress(KubefolioError):  # there's none, or no key for it
+            snapshot = open_newest(file, settings.aliases)
+            has_own = facts.edition == "private" and _has_all_names(facts, [facts])
+            if is_other_cluster(snapshot.facts, facts) or not has_own:
+                return snapshot
+    return None
+
+
+def add_scan_names(
+    edition: Edition, settings: Settings, clusters: Sequence[Sequence[Snapshot]], files: Iterable[Path]
+) -> Edition:
+    """Return the edition with all names that are known here, and with whether that's all of them.
+
+    Each of the `clusters` has its facts first, and then its snapshot. `files` have the site's other last data.
+    """
+    remembered = list(recall_names(settings, files, (own[0].facts for own in clusters)))
+    for snapshot in (*(snapshot for own in clusters for snapshot in own), *remembered):
+        if snapshot.names:
+            edition = edition.add_names(snapshot.names)
+            edition = replace(edition, remembered_ids=edition.remembered_ids | {cluster_of(snapshot.facts)})
+    has_all = not settings.cluster_names[1:]  # `--from NAME` doesn't read a site's other clusters
+    has_any = bool(remembered)
+    for own in clusters:
+        facts = own[0].facts
+        same = [snapshot for snapshot in remembered if cluster_of(snapshot.facts) == cluster_of(facts)]
+        same += (snapshot for snapshot in own if not is_other_cluster(snapshot.facts, facts))
+        named = [each.facts for each in same if each.names or each.facts.edition == "private"]
+        has_all &= _has_all_names(facts, named)
+        has_any |= any(not isinstance(reading.value, Missing) for each in named for _, reading in readings(each))
+    if has_all:
+        return edition
+    return replace(edition, names_known="some" if has_any else "none")
+
+
+def _has_all_names(facts: FactSet, named: Sequence[FactSet]) -> bool:
+    """Return whether each kind of object that was asked for is in some facts whose real names are known."""
+    for kind, reading in readings(facts):
+        was_asked = find_shortfall(reading) or not isinstance(reading.value, Missing)
+        has_objects = reading.origin.source != "prometheus"
+        if was_asked and has_objects and not any(_covers(getattr(each, kind), reading) for each in named):
+            return False
+    return True
+
+
+def _covers(named: Reading[Any], wanted: Reading[Any]) -> bool:
+    """Return whether a reading is complete, and isn't older than one whose objects the site shows."""
+    if find_shortfall(named) or (isinstance(named.value, Missing) and named.value.cause in UNREAD):
+        return False
+    return bool(find_shortfall(wanted)) or str(named.origin.observed_at) >= str(wanted.origin.observed_at)

@@ -1,0 +1,121 @@
+"""Read a cluster for a preview: its other sources now, and Prometheus through a request that answers later."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import replace
+from functools import partial
+
+import msgspec
+
+from kubefolio.collect.callbacks import Remark, Warn
+from kubefolio.collect.reading.late_metrics import LateMetrics, LiveFacts, Question
+from kubefolio.collect.reading.live import add_metrics
+from kubefolio.collect.recording.recall import describe_memory, recall_uptime
+from kubefolio.collect.recording.traffic import keep_private_traffic
+from kubefolio.config.settings import Settings
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.merge import seen
+from kubefolio.facts.past.uptime_history import NO_MEMORY
+from kubefolio.facts.problems import is_failure
+from kubefolio.measures import Catalogue
+from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.sources.prometheus import PrometheusSettings
+from kubefolio.sources.prometheus.proxy import uses_proxy
+from kubefolio.support.frozen import frozen
+
+BEING_READ = "Prometheus is still being read. The pages get its metrics when it's done"
+WAS_READ = "Prometheus has been read"
+
+
+@frozen
+class MetricsSource:
+    """The Prometheus of a snapshot that `try` has just saved without metrics."""
+
+    prometheus: PrometheusSettings
+    kubernetes: KubernetesSettings | None
+    exposure: StatedExposure | None
+    when_read: Callable[[FactSet], None]
+
+
+_of_snapshot = ContextVar[MetricsSource | None]("metrics_source", default=None)
+
+
+@contextmanager
+def completing_snapshot(source: MetricsSource | None) -> Iterator[None]:
+    """Let a preview inside the block add metrics to its snapshot. MkDocs passes no argument on to a plugin."""
+    before = _of_snapshot.set(source)
+    try:
+        yield
+    finally:
+        _of_snapshot.reset(before)
+
+
+def read_without_waiting(
+    late: LateMetrics,
+    name: str,
+    settings: Settings,
+    read_live: Callable[[Settings], LiveFacts],
+    catalogue: Catalogue,
+    warn: Warn,
+) -> LiveFacts:
+    """Return what a cluster's other sources gave, with its metrics if they've arrived."""
+    source = settings.sources.prometheus
+    api = settings.sources.kubernetes
+    if source is None:
+        return late.hold(name, partial(read_live, settings))
+
+    def prepare(cluster: FactSet) -> Callable[[], FactSet]:
+        memory = recall_uptime(settings, warn, cluster) if settings.history else NO_MEMORY
+
+        def read() -> FactSet:
+            queries = catalogue.queries
+            facts = add_metrics(cluster, source, api, queries, late.read_at, memory=memory, exposure=settings.exposure)
+            keep_private_traffic(settings, facts)
+            return facts
+
+        return read
+
+    def read_other_sources() -> LiveFacts:
+        others = msgspec.structs.replace(settings.sources, prometheus=None)
+        live = read_live(msgspec.structs.replace(settings, sources=others))
+        if is_failure(live.facts.version.value) and api and not api.dump and uses_proxy(source, api):
+            # Prometheus is behind the API server that has just failed. That's one outage, with one warning.
+            return replace(live, facts=prepare(live.facts)())
+        return live
+
+    live = late.hold(name, read_other_sources)
+    if live.facts.queries.was_asked:
+        return live
+    details = (catalogue.queries, cluster_of(live.facts), *describe_memory(settings))
+    facts = late.add(name, live.facts, Question(source, api, details), prepare)
+    _remark_on_metrics(late, name, facts, warn)
+    return replace(live, facts=facts)
+
+
+def complete_snapshot(late: LateMetrics, name: str, facts: FactSet, catalogue: Catalogue, warn: Warn) -> FactSet:
+    """Return the facts that `try` has saved, with their metrics if they've arrived; any other snapshot as it is."""
+    source = _of_snapshot.get()
+    if source is None:
+        return facts
+
+    def prepare(cluster: FactSet) -> Callable[[], FactSet]:
+        arguments = (cluster, source.prometheus, source.kubernetes, catalogue.queries, late.read_at)
+        return partial(add_metrics, *arguments, exposure=source.exposure)
+
+    facts = late.add(name, facts, Question(source.prometheus, source.kubernetes, is_final=True), prepare)
+    if late.is_new(name):
+        source.when_read(facts)
+    _remark_on_metrics(late, name, facts, warn)
+    return facts
+
+
+def _remark_on_metrics(late: LateMetrics, name: str, facts: FactSet, warn: Warn) -> None:
+    """Say that Prometheus is being read, or that it's done. The rules warn of a failure."""
+    if facts.queries.origin.is_pending:
+        warn(Remark(BEING_READ))
+    elif late.is_new(name) and not all(is_failure(result.series) for result in seen(facts.queries)):
+        warn(Remark(WAS_READ))

@@ -1,0 +1,59 @@
+"""Merge the history inside a collector's snapshot with the one that's committed, so that neither loses a day."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from pathlib import Path
+
+from kubefolio.collect.reading.snapshots import open_snapshot
+from kubefolio.collect.recording.history import Show, read_both_files, read_lines
+from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.settings import Settings
+from kubefolio.facts.past.hidden_versions import rename_lines
+from kubefolio.facts.past.history import History, State, skim, skip_misdated
+from kubefolio.facts.past.history_file import decode_lines, encode_lines
+from kubefolio.facts.past.merging import merge_histories
+from kubefolio.facts.snapshot import ENCRYPTED_FILE
+from kubefolio.support.files import write_whole
+
+
+def skim_with_collected(collected: str, settings: Settings, show: Show = str) -> History:
+    """Return what `skim_history` does, for the history in a snapshot together with the site's own."""
+    histories = (_decode(collected), read_both_files(Path(settings.history)))
+    lines = rename_lines(_merge(histories, settings.rebuilt_from), show)
+    return History(skip_misdated(skim(lines)))
+
+
+def add_committed_history(settings: Settings, config: Path, snapshot: Path) -> None:
+    """Add the days in the site's folder to a history outside it, which a collector will put into `snapshot`."""
+    if settings.cluster_names:  # each of several clusters has a history of its own
+        return
+    history = Path(settings.history)
+    committed = config.parent / str(read_options(config).get("history") or "history.jsonl")
+    committed_snapshot = config.with_name(ENCRYPTED_FILE)
+    others = []
+    if committed.resolve() != history.resolve():
+        others.append(read_lines(committed))
+    if committed_snapshot.exists() and committed_snapshot.resolve() != snapshot.resolve():
+        # This also stops a collector that was given another key than the site's.
+        others.append(_decode(open_snapshot(committed_snapshot, settings.aliases).history))
+    if any(others):
+        lines = _merge((read_lines(history), *others), settings.rebuilt_from)
+        write_whole(history, encode_lines(lines), mode=0o644)
+
+
+def _decode(text: str) -> list[State]:
+    return list(decode_lines(text.encode(), "the snapshot's history"))
+
+
+def _merge(histories: Sequence[list[State]], rebuilt_from: Collection[str]) -> list[State]:
+    """Return the lines of the first history, with those of each other one that's about the same cluster."""
+    kept = []
+    clusters = set[str]()
+    for lines in filter(None, histories):
+        cluster = next((line.cluster for line in reversed(lines) if line.cluster), "")
+        with_this = (clusters | {cluster}) - {"", *rebuilt_from}
+        if len(with_this) <= 1:
+            clusters = with_this
+            kept.append(lines)
+    return merge_histories(kept)

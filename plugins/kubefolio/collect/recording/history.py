@@ -1,0 +1,198 @@
+"""Read a cluster's history file, and add to it."""
+
+from __future__ import annotations
+
+import errno
+import os
+import stat
+from collections.abc import Callable, Collection
+from datetime import UTC, datetime, timedelta
+from functools import partial
+from pathlib import Path
+
+from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.past.hidden_versions import rename_lines
+from kubefolio.facts.past.history import History, State, add_state, skim, skip_misdated, unfold
+from kubefolio.facts.past.history_file import decode_lines, encode_lines, has_conflict
+from kubefolio.facts.past.history_parts import IsPublic, join_private, select_public, update_private
+from kubefolio.facts.past.uptime_history import record_all_uptime
+from kubefolio.measures import CATALOGUE, Catalogue
+from kubefolio.support.errors import SnapshotError
+from kubefolio.support.files import find_asset, replace_unchanged, write_whole
+from kubefolio.support.git_ignore import ignore_folder, merge_by_union
+from kubefolio.support.programs import run
+
+MAX_HISTORY_BYTES = 64 * 1024 * 1024
+CLOCK_SKEW = timedelta(minutes=5)
+"""How far the clocks of two machines may differ."""
+_PRIVATE_FOLDER = ".kubefolio"
+_SHARED_BRANCHES = ("@{upstream}", "origin/HEAD", "origin/main")
+"""Where other computers add to a history. The clone that first pushed a repository may lack `origin/HEAD`."""
+_MOST_INSPECTED_COMMITS = 20
+Show = Callable[[str], str]
+"""Returns the public name of something."""
+
+
+def read_history(path: str | Path, show: Show = str) -> History:
+    """Return the states in a history file, oldest first, with their public names; empty if there's no file."""
+    lines = rename_lines(read_both_files(Path(path)), show)
+    return History(skip_misdated(list(unfold(lines))))
+
+
+def skim_history(path: str | Path, show: Show = str) -> History:
+    """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`."""
+    lines = rename_lines(read_both_files(Path(path)), show)
+    return History(skip_misdated(skim(lines)))
+
+
+def is_other_history(past: History, facts: FactSet, rebuilt_from: Collection[str] = ()) -> bool:
+    """Return whether a history is known to be of another cluster than these facts, and not of its predecessor."""
+    return bool(past) and _is_other(past[-1].cluster, cluster_of(facts), rebuilt_from)
+
+
+def _is_other(recorded: str, cluster: str, rebuilt_from: Collection[str]) -> bool:
+    return bool(cluster) and recorded not in ("", cluster, *rebuilt_from)
+
+
+def describe_other_history(path: str | Path, cluster: str) -> str:
+    """Return what to do about the history of the cluster with this ID."""
+    problem = f"{path}: is the history of another cluster, so nothing is recorded"
+    return f"{problem}. {advise_rebuilt(cluster)}. Otherwise, set another path: 'history'"
+
+
+def advise_rebuilt(cluster: str) -> str:
+    """Return the step that makes a new cluster the successor of the one with this ID."""
+    return f'If you rebuilt that cluster, add the option rebuilt_from: ["{cluster}"]'
+
+
+def is_writable(path: str | Path) -> bool:
+    """Return whether a history could be written at this path."""
+    folder = next(parent for parent in Path(path).absolute().parents if os.path.lexists(parent))
+    return os.access(folder, os.W_OK | os.X_OK) and folder.is_dir() and not Path(path).is_dir()
+
+
+def locate_private(path: Path) -> Path:
+    """Return the file with the values that a history keeps out of Git."""
+    return path.parent / _PRIVATE_FOLDER / path.name
+
+
+def read_both_files(path: Path) -> list[State]:
+    """Return the lines of a history, with the values of its private file."""
+    return join_private(read_lines(path), read_lines(locate_private(path)))
+
+
+def read_lines(path: Path) -> list[State]:
+    """Return the lines of one file of a history; none if it isn't there."""
+    return list(decode_lines(_read_file(path), str(path)))
+
+
+def _read_file(path: Path) -> bytes:
+    """Return a file's content; nothing if it isn't there. `Path.is_file` can take a failing volume for an empty one."""
+    try:
+        status = path.stat()
+        if status.st_size > MAX_HISTORY_BYTES:
+            raise SnapshotError(
+                f"{path}: is larger than {MAX_HISTORY_BYTES // 1024**2} MiB. Move it away to start a new one"
+            )
+        return path.read_bytes() if stat.S_ISREG(status.st_mode) else b""
+    except (FileNotFoundError, NotADirectoryError):
+        return b""
+    except OSError as error:
+        raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error
+
+
+def is_in_conflict(path: Path) -> bool:
+    """Return whether a history has Git's conflict markers, which the next recording removes."""
+    return path.is_file() and has_conflict(path.read_bytes())
+
+
+def write_history(
+    path: str | Path,
+    facts: FactSet,
+    catalogue: Catalogue = CATALOGUE,
+    show: Show = str,
+    *,
+    rebuilt_from: Collection[str] = (),
+    is_public: IsPublic | None = None,
+) -> None:
+    """Append the cluster's current state to its history file, atomically; private names in it get aliases.
+
+    With `is_public`, all other values are only in the history's private file.
+    """
+    from kubefolio.collect.recording.states import take_state  # noqa: PLC0415  # slow to import
+
+    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from, is_public)
+
+
+def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[str] = ()) -> None:
+    """Append only the cluster's uptime, which has no names, to its history file."""
+
+    def take(last: State | None) -> State | None:
+        uptime = record_all_uptime(facts.queries, last)
+        if uptime is None or facts.observed_at is None:
+            return None
+        return State(facts.observed_at.replace(microsecond=0), cluster_of(facts), uptime=uptime)
+
+    _append(path, take, str, rebuilt_from)
+
+
+def _append(
+    path: str | Path,
+    take: Callable[[State | None], State | None],
+    show: Show,
+    rebuilt_from: Collection[str],
+    is_public: IsPublic | None = None,
+) -> None:
+    """Append the state that `take` returns for the last one. If another builder was faster, begin again."""
+    content = _read_file(Path(path))
+    stored = list(decode_lines(content, str(path)))
+    private_file = locate_private(Path(path))
+    private = read_lines(private_file) if is_public else []
+    lines = rename_lines(join_private(stored, private, borrows=False), show)
+    past = skim(lines)
+    state = take(past[-1] if past else None)
+    if state:
+        last = past[-1] if past else State(state.at)
+        if _is_other(last.cluster, state.cluster, rebuilt_from):
+            raise SnapshotError(describe_other_history(path, last.cluster))
+        if _is_latest(state, past):
+            lines = add_state(lines, last, state)
+    public = [select_public(line, is_public) for line in lines] if is_public else lines
+    if public == stored and not is_in_conflict(Path(path)):
+        return
+    try:
+        if public != lines and _read_file(Path(path)) == content:  # first, so that a full disk loses nothing
+            ignore_folder(private_file.parent)
+            write_whole(private_file, encode_lines(update_private(private, stored, lines, is_public)))
+        encoded = encode_lines(public, content if stored else b"")
+        if not replace_unchanged(Path(path), content, encoded, mode=0o644):
+            _append(path, take, show, rebuilt_from, is_public)
+        elif _can_merge(Path(path)):
+            merge_by_union(Path(path))
+    except OSError as error:
+        advice = "Free some space" if error.errno == errno.ENOSPC else "Set another path: 'history'"
+        raise SnapshotError(f"{path}: can't be written ({error.strerror}). {advice}") from error
+
+
+def _can_merge(path: Path) -> bool:
+    """Return whether a history is in a clone that has no unmerged lines of an older format, which name no base."""
+    if not any((folder / ".git").exists() for folder in path.resolve().parents):
+        return False
+    git = ("git", "-C", str(path.resolve().parent))
+    shared = set(filter(None, (run(*git, "rev-parse", "--verify", "--quiet", name) for name in _SHARED_BRANCHES)))
+    for merged in [[f"^{commit}"] for commit in shared] or [[]]:
+        unmerged = run(*git, "rev-list", "HEAD", "--branches", "--remotes", *merged, "--", path.name).split()
+        oldest = unmerged[-_MOST_INSPECTED_COMMITS:]
+        if oldest and run(*git, "grep", "--files-without-match", '"id":"', *oldest, "--", path.name):
+            return False
+    return True
+
+
+def _is_latest(state: State, past: list[State]) -> bool:
+    """Return whether a state is newer than all recorded ones, apart from those that are dated in the future."""
+    present = max(state.at, datetime.now(UTC)) + CLOCK_SKEW
+    return not any(state.at <= recorded.at <= present for recorded in past)
+
+
+def read_example_history() -> History:
+    return read_history(find_asset("example-history.jsonl", "examples/homelab/history.jsonl"))

@@ -1,0 +1,53 @@
+"""Give a collection the uptime and the traffic that the history has."""
+
+from __future__ import annotations
+
+import hmac
+from functools import partial
+
+from kubefolio.collect.callbacks import Warn
+from kubefolio.collect.edition import find_lasting_key
+from kubefolio.collect.options import CollectingOptions
+from kubefolio.collect.recording.history import is_other_history, skim_history
+from kubefolio.collect.recording.traffic import read_kept_traffic
+from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.past.traffic_history import recall_traffic
+from kubefolio.facts.past.uptime_history import Memory
+from kubefolio.facts.traffic import NO_TRAFFIC
+from kubefolio.privacy.decisions import Decisions
+
+_FINGERPRINT_BYTES = 5
+
+
+def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> Memory:
+    """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one."""
+    past = skim_history(settings.history)
+    is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
+    values = past[-1].uptime if is_ours else None
+    downtime = (past[-1].down if is_ours else None) or {}
+    fingerprint = partial(fingerprint_uptime, find_lasting_key(settings, warn))
+    if settings.edition == "private":
+        return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
+    traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
+    decisions = settings.public or Decisions()
+    exposure = _describe_exposure(settings.exposure)
+    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {exposure}", downtime=downtime)
+
+
+def describe_memory(settings: CollectingOptions) -> tuple[object, ...]:
+    """Return the options that `recall_uptime` depends on."""
+    traffic = (settings.public or Decisions()).traffic
+    return settings.history, settings.rebuilt_from, settings.edition, settings.aliases, settings.exposure, traffic
+
+
+def fingerprint_uptime(key: bytes | None, text: str) -> str:
+    """Return what stands for a probe or a Service in the history; empty without a key."""
+    if key is None:
+        return ""
+    return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
+
+
+def _describe_exposure(stated: StatedExposure | None) -> str:
+    """Return the option in the words whose fingerprint histories have stored, which lack the defaults of newer keys."""
+    return str(stated).replace(", others='network')", ")").replace(", unknown=())", ")")

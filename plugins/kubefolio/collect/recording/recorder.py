@@ -1,0 +1,146 @@
+"""Decide whether a build adds to the histories of its clusters, add to them, and hand them to the pages."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from kubefolio.collect.callbacks import Fault, Remark, Warn
+from kubefolio.collect.edition import Edition
+from kubefolio.collect.kind_counts import list_used_counts
+from kubefolio.collect.policy import Policy
+from kubefolio.collect.reading.losses import lists_nothing
+from kubefolio.collect.recording.collected_history import skim_with_collected
+from kubefolio.collect.recording.history import (
+    describe_other_history,
+    is_in_conflict,
+    is_other_history,
+    read_example_history,
+    skim_history,
+    write_history,
+    write_uptime,
+)
+from kubefolio.collect.recording.public_history import (
+    choose_public_values,
+    describe_committed,
+    is_traffic,
+    may_be_committed,
+)
+from kubefolio.config.settings import Settings
+from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.fleet import Cluster
+from kubefolio.facts.past.history import NO_HISTORY, History
+from kubefolio.facts.past.history_parts import select_public
+from kubefolio.facts.problems import failed_sources
+from kubefolio.measures import Catalogue
+from kubefolio.pipeline.rules import judge_sources, list_blockers
+from kubefolio.privacy.applications.spellings import Speller
+from kubefolio.privacy.key_check import describe_changed_key
+from kubefolio.support.errors import SnapshotError
+from kubefolio.support.frozen import frozen
+
+
+@frozen
+class Recorder:
+    """The histories of the clusters in one edition of a site."""
+
+    settings: Settings
+    edition: Edition
+    catalogue: Catalogue
+    warn: Warn
+    config_file: Path
+
+    def may_record(self, policy: Policy) -> bool:
+        """Return whether a cluster is live, no problem stops the build, and the alias key is the history's."""
+        if list_blockers(judge_sources(self.edition), policy):
+            return False
+        is_live = any(cluster.is_live for cluster in self.edition.clusters)
+        return is_live and may_record(self.settings, self.edition, self.warn, self.config_file)
+
+    def attach_histories(self, *, records: bool) -> Edition:
+        """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
+        clusters = tuple(self._attach_history(cluster, records=records) for cluster in self.edition.clusters)
+        return replace(self.edition, clusters=clusters)
+
+    def _read_past(self, cluster: Cluster, settings: Settings) -> History:
+        if cluster.facts.example:
+            return read_example_history()
+        if cluster.collected_history:
+            return skim_with_collected(cluster.collected_history, settings, self.edition.recall)
+        return skim_history(settings.history, self.edition.recall)
+
+    def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
+        """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
+        settings = self.settings.of_cluster(cluster.name) if cluster.name else self.settings
+        facts = cluster.facts
+        path = settings.history
+        past = self._read_past(cluster, settings)
+        had_history = bool(past)
+        last_states = past[-2:]
+        if is_other_history(past, facts, settings.rebuilt_from):
+            if cluster.is_live or cluster_of(facts) not in settings.rebuilt_from:  # else the owner is looking back
+                self.warn(Fault(describe_other_history(path, past[-1].cluster)))
+            past = NO_HISTORY
+        elif records and cluster.is_live and not cluster.is_site_starting:
+            has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
+            if is_worth_recording(facts):
+                del past  # recording reads it again, and years of it are too large to hold twice
+                with _writing_history(self.warn):
+                    record_state(cluster, settings, self.edition, self.catalogue, self.warn, self.config_file)
+                past = skim_history(path, self.edition.recall)
+            elif facts.edition == "public":
+                self.warn(f"{path}: nothing is recorded while a source can't be read")
+            elif not has_public_site:
+                with _writing_history(self.warn):
+                    write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
+        if settings.edition == "public" and settings.decisions.traffic == "hide":
+            past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
+        return replace(cluster, past=past, had_history=had_history, last_states=last_states)
+
+
+@contextmanager
+def _writing_history(warn: Warn) -> Iterator[None]:
+    """Report a history that can't be written, and go on."""
+    try:
+        yield
+    except SnapshotError as error:
+        warn(Fault(error))
+
+
+def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
+    """Return whether this computer's aliases are those of a history that others share; if not, warn."""
+    history = Path(settings.history)
+    changed_key = describe_changed_key(edition.names, settings.aliases)
+    if changed_key and may_be_committed(history, config_file):
+        warn(f"{history.name}: nothing is recorded. {changed_key}")
+        return False
+    return True
+
+
+def record_state(
+    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
+) -> None:
+    """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
+    name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
+    catalogue = replace(edition.adapt(catalogue), refer=Speller(replace(cluster, name=name), edition.names).refer)
+    catalogue = replace(catalogue, mentioned=(*catalogue.mentioned, *list_used_counts(settings, config_file)))
+    is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
+    path = Path(settings.history)
+    had_conflict = is_in_conflict(path)
+    facts = edition.reword(cluster).facts
+    write_history(path, facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public)
+    if had_conflict:
+        command = f"git add {shlex.quote(path.name)}"
+        warn(Remark(f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"))
+    if committed := describe_committed(path, is_public):
+        warn(committed)
+
+
+def is_worth_recording(facts: FactSet) -> bool:
+    """Return whether facts belong in the history: they're public, and say how the applications are doing now."""
+    is_unread = bool(failed_sources(facts)) or lists_nothing(facts)
+    is_old = facts.deployments.origin.from_snapshot or facts.pods.origin.from_snapshot
+    return facts.edition == "public" and not (facts.example or is_unread or is_old)

@@ -1,0 +1,74 @@
+"""Look up the names in the `dependencies` option, before redaction replaces them."""
+
+from collections.abc import Iterator, Sequence
+from itertools import product
+
+from msgspec.structs import replace
+
+from kubefolio.collect.callbacks import Fault, Warn
+from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
+from kubefolio.collect.stated.stated_names import StatedNames, has_real_names
+from kubefolio.facts.base import Missing, Untrusted, attempt
+from kubefolio.facts.dependencies import Edge, StatedDependencies
+from kubefolio.facts.factset import FactSet
+from kubefolio.model.applications import Application, list_with_apart
+from kubefolio.model.dependencies import find_dependencies
+from kubefolio.privacy.aliases import ALIAS
+from kubefolio.support.errors import SettingsError
+
+_Place = tuple[Untrusted, Untrusted]
+
+
+def state_dependencies(
+    facts: FactSet,
+    stated: StatedDependencies,
+    *,
+    may_be_old: bool = False,
+    warn: Warn | None = None,
+    name_filter: NameFilter = NO_NAMES,
+    clusters: Sequence[str] = (),
+) -> FactSet:
+    """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
+
+    Raises:
+        SettingsError: a name is ambiguous, or unknown although all applications were read. With `warn`, that entry is
+            skipped instead.
+    """
+    bare = replace(facts, stated_edges=()) if facts.stated_edges else facts
+    if not (stated.add or stated.remove):
+        return bare
+    known = attempt(lambda: list_with_apart(bare))
+    if isinstance(known, Missing):
+        return facts
+    is_complete = has_real_names(facts) and not may_be_old
+    users = StatedNames(known, name_filter, clusters, is_complete=is_complete)
+    targets = StatedNames(known, name_filter, clusters[:1], is_complete=is_complete)  # no edge leaves its cluster
+    for target in find_dependencies(bare).targets:
+        if not isinstance(target, Application):
+            targets.add(target, target.name)
+
+    def find(names: StatedNames, written: str, option: str, key: str = "") -> list[_Place]:
+        try:
+            meant = names.find(written, allows_successors=True)
+        except SettingsError as error:
+            raise SettingsError(f"{name_filter.locate(option, key)}: {error}") from error
+        return sorted((Untrusted(each.namespace), Untrusted(each.name)) for each in meant)
+
+    edges = [edge for edge in facts.stated_edges if ALIAS.search("/".join((*edge.user, *edge.used)))]
+    for action, user_name, used_name in _list_entries(stated):
+        try:
+            using = find(users, user_name, f"dependencies.{action}")
+            used = find(targets, used_name, f"dependencies.{action}", user_name) if using else []
+        except SettingsError as error:
+            if warn is None:
+                raise
+            warn(Fault(f"{error} (the entry is skipped)"))
+            continue
+        edges += [Edge(*ends, is_removed=action == "remove") for ends in product(using, used)]
+    return replace(facts, stated_edges=tuple(dict.fromkeys(edges)))
+
+
+def _list_entries(stated: StatedDependencies) -> Iterator[tuple[str, str, str]]:
+    for action, entries in (("add", stated.add), ("remove", stated.remove)):
+        for user, targets in entries.items():
+            yield from ((action, user, used) for used in targets)

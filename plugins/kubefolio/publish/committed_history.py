@@ -1,0 +1,28 @@
+"""Let a new pod or volume continue the history that's committed with the site."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+
+import msgspec
+
+from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.settings import Settings
+from kubefolio.support.files import create_whole
+
+
+def copy_committed_history(settings: Settings, config: Path) -> None:
+    """Copy each cluster's history from the site's folder to where `$KUBEFOLIO_HISTORY` says, unless one is there."""
+    path = config.parent / str(read_options(config).get("history") or "history.jsonl")
+    committed = msgspec.structs.replace(settings, history=str(path))
+    for in_git, cluster in zip(_list_clusters(committed), _list_clusters(settings), strict=True):
+        source = Path(in_git.history)
+        target = Path(cluster.history)
+        with suppress(OSError):  # the build warns that it can't record there
+            if source.is_file() and not target.exists():
+                create_whole(target, source.read_bytes(), mode=0o644)
+
+
+def _list_clusters(settings: Settings) -> list[Settings]:
+    return [settings.of_cluster(name) for name in settings.clusters] or [settings]
