@@ -17,7 +17,7 @@ from benchmarks.visitor import time_first_searches
 from tests.installing import ROOT, UV, build_wheel, run
 
 BASELINE = "8bcec46a"
-"""Release 1.6.0 was slow on an untidy cluster, so some targets are lower against it than against other commits."""
+"""This commit was slow on an untidy cluster, so some targets are lower against it than against other commits."""
 _AIMS = {"public": 103, "private": 115}
 """The target for a site of each edition, as a percentage of what the earlier commit's costs."""
 _LARGE_PRIVATE_AIM, _SEARCH_AIM = 70, 50
@@ -68,11 +68,12 @@ def resolve_commit(name: str) -> str:
 def measure_against(report: Report, commit: str, edition: str, rounds_by_size: Mapping[int, int], folder: Path) -> None:
     """Install both versions, and let them build the same clusters at once, on one core."""
     new = install_version(ROOT, folder / "new")
-    old = install_version(export_commit(commit, folder / "source"), folder / "old")
+    earlier = export_commit(commit, folder / "source")
+    old = install_version(earlier, folder / "old")
     against = f"against {name_commit(commit)}"
     aim = _AIMS[edition]
     for size, rounds in rounds_by_size.items():
-        sites = {scripts: create_site_with(scripts, size) for scripts in (new, old)}
+        sites = {new: _create_site_with(ROOT, new, size), old: _create_site_with(earlier, old, size)}
         builds = [_prepare_build(scripts, site, edition) for scripts, site in sites.items()]
         ours, theirs = share_core(builds, rounds)
         rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
@@ -109,11 +110,11 @@ def install_version(source: Path, folder: Path) -> Path:
     return folder / "environment/bin"
 
 
-def create_site_with(scripts: Path, applications: int) -> Path:
+def _create_site_with(source: Path, scripts: Path, applications: int) -> Path:
     """Let a version write the site, the snapshot and the history in its own formats. Return the site's folder."""
     folder = scripts.parents[1] / f"site-{applications}"
     folder.mkdir()
-    measure([scripts / "python", "-c", _CREATE_SITE, str(applications), folder], ROOT)
+    measure([scripts / "python", "-c", _CREATE_SITE, str(applications), folder], source)
     return folder / "ours"
 
 

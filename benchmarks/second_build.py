@@ -1,4 +1,4 @@
-"""What a second build at the same commit costs if the repository has a long log, compared with release 1.8.0."""
+"""What a second build at the same commit costs if the repository has a long log, compared with an earlier commit."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from benchmarks.table import Report, share
 from tests.installing import ROOT
 
 _BASELINE = "8a4e2f84"
-"""Release 1.8.0, the last one that read Git's logs in each build."""
+"""The last commit that read Git's logs in each build."""
 _AIM = 60
 _PLUGIN = "  - kubefolio:\n"
 _TRACK_RECORD = timedelta(days=70)

@@ -25,7 +25,7 @@ from tests.installing import ROOT
 
 ROUNDS_IN_A_DAY = DAY_S // ROUND_S
 _BASELINE = "38d7fde8"
-"""Release 1.7.0 let Prometheus join pods with their owners in each query."""
+"""This commit let Prometheus join pods with their owners in each query."""
 _MEMORY_AIM = 115
 
 
@@ -92,7 +92,7 @@ def run_rounds(source: Path, server: Server, applications: int, later_rounds: in
     arguments = map(str, (*server, applications, later_rounds, result))
     env = environment_of(own) | {"PYTHONPATH": str(source / "plugins")}
     try:
-        measure([sys.executable, "-m", "benchmarks.read_usage", *arguments], ROOT, env)
+        measure([sys.executable, "-m", "benchmarks.read_usage", *arguments], source, env)
     except SystemExit as error:
         raise SystemExit(f"The version in {source} couldn't read the usage:\n{error}") from error
     return msgspec.json.decode(result.read_bytes(), type=list[Round])

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 _WITH_SERVERS = ("real", "isolated", "image", "deploy")
-_WITH_WHOLE_SITES = ("engines", "writers", "examples")
-_LEFT_OUT = set(map(Path(__file__).with_name, (*_WITH_SERVERS, *_WITH_WHOLE_SITES)))
+_WITH_WHOLE_SITES = ("engines", "cli/writers", "examples")
+_LEFT_OUT = {Path(__file__).parent / folder for folder in (*_WITH_SERVERS, *_WITH_WHOLE_SITES)}
 _WAYS_OUT = frozenset({"subprocess.Popen", "os.fork", "os.forkpty", "socket.__new__"})
 _running = []
 

@@ -3,7 +3,9 @@
 import os
 
 import pytest
+from click.testing import CliRunner
 
+from kubefolio.cli import main
 from tests.engines.sites import SmallSite
 
 pytestmark = pytest.mark.slow
@@ -51,3 +53,12 @@ def test_a_mistake_in_a_block_is_named_without_the_hook(site):
     assert outcome.code == 1
     assert "docs/index.md" in outcome.output
     assert "Did you mean hero?" in outcome.output
+
+
+def test_a_plugin_that_does_not_exist_is_named_and_nothing_is_edited(site):
+    site.write("mkdocs.yml", "site_name: Lab\nplugins:\n  - kubefolio/facts\n")
+    before = site.read_all()
+    for arguments in (["build", "-C", str(site.folder)], ["init", "--yes", str(site.folder)]):
+        result = CliRunner().invoke(main, arguments)
+        assert "unknown plugin 'kubefolio/facts'. Choose one of: kubefolio," in result.output
+    assert site.read_all() == before

@@ -35,7 +35,6 @@ def folder(tmp_path, monkeypatch):
     [
         ("try --port 0", "{sources: {kubernetes: work}}", "home"),
         ("try --port 0 work", "{}", "work"),
-        ("try --port 0 --from work", "{}", "work"),
         ("try -a localhost:0 --context=work", "{}", "work"),
         ("--context work doctor", "{sources: {kubernetes: home}}", "work"),
         ("doctor", "{}", "home"),

@@ -11,6 +11,7 @@ import pytest
 from kubefolio.authoring.unpublished.left_out import LeftOut
 from kubefolio.cli.advice.old_builder import examine_builders
 from kubefolio.cli.deploy.push import check_pushed
+from kubefolio.cli.deploy.writers.record import RECORD
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.cli.setup.writers.team import without_person
 from tests.authoring.test_private_files import git
@@ -119,6 +120,9 @@ def test_a_build_warns_of_a_builder_that_would_publish_private_pages(site):
     (site.folder / "vendor").mkdir()
     for release in ("1.5.0", version("kubefolio")):
         zipfile.ZipFile(site.folder / f"vendor/kubefolio-{release}-py3-none-any.whl", "w").close()
+    site.write(str(RECORD), '{"digests": [], "requirements": [], "is_deployed": false}')
+    assert "vendor/ has" not in site.succeed("build"), "a site that isn't deployed only records its versions there"
+    (site.folder / RECORD).unlink()
     output = " ".join(site.succeed("build").split())
     for warning in ("vendor/ has kubefolio 1.5.0", "requirements.txt has kubefolio 1.4.0", "has kubefolio 1.2.0"):
         assert f"{warning}, which is older than this one" in output

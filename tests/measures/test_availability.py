@@ -12,12 +12,14 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.measures import measure_all
 from kubefolio.measures.availability import OBJECTIVES, Window, list_days, list_outages, read_window
+from kubefolio.measures.availability.summaries import RecordedQueries
 from kubefolio.measures.availability.wording import describe_coverage
 from kubefolio.measures.base import describe_minutes
 from tests.scenarios import scenario
 from tests.scenarios.moments import NOW
 
 API = OBJECTIVES[1]
+RECORDED = RecordedQueries(API)
 MIDNIGHT = NOW.replace(hour=0, minute=0, second=0)
 
 
@@ -41,9 +43,9 @@ def facts(*answers: tuple[Query, tuple[tuple[datetime, float], ...] | Missing]) 
 
 def thirty(share: float, minutes: float, first: datetime) -> FactSet:
     return facts(
-        (API.share(30), ((NOW, share),)),
-        (API.minutes(30), ((NOW, minutes),)),
-        (API.since, ((NOW, first.timestamp()),)),
+        (RECORDED.share(30), ((NOW, share),)),
+        (RECORDED.minutes(30), ((NOW, minutes),)),
+        (RECORDED.since, ((NOW, first.timestamp()),)),
     )
 
 
@@ -92,7 +94,7 @@ def test_the_note_of_a_measure_is_part_of_the_measurement() -> None:
 @pytest.mark.parametrize("lost", range(3))
 def test_one_missing_query_result_makes_the_window_missing(lost: int) -> None:
     reason = Missing("Prometheus answered HTTP 503 Service Unavailable", "failed")
-    queries = (API.share(30), API.minutes(30), API.since)
+    queries = (RECORDED.share(30), RECORDED.minutes(30), RECORDED.since)
     world = facts(*((query, reason if place == lost else ((NOW, 1.0),)) for place, query in enumerate(queries)))
     assert attempt(lambda: read_window(world, API, 30)) == reason
     assert measure_all(world)["api.error_budget.30d"].value == reason
@@ -100,7 +102,9 @@ def test_one_missing_query_result_makes_the_window_missing(lost: int) -> None:
 
 @pytest.mark.parametrize("first", [-1e300, 0.0, 1e300])
 def test_an_invalid_first_minute_is_ignored(first: float) -> None:
-    world = facts((API.share(30), ((NOW, 1.0),)), (API.minutes(30), ((NOW, 1.0),)), (API.since, ((NOW, first),)))
+    world = facts(
+        (RECORDED.share(30), ((NOW, 1.0),)), (RECORDED.minutes(30), ((NOW, 1.0),)), (RECORDED.since, ((NOW, first),))
+    )
     found = read_window(world, API, 30)
     assert NOW - timedelta(days=30) <= found.first <= NOW
 
@@ -123,9 +127,9 @@ def test_duration_is_formatted(minutes: float, words: str) -> None:
 def test_days_are_in_utc_and_today_is_partial() -> None:
     ends = (MIDNIGHT - timedelta(days=1), MIDNIGHT)
     world = facts(
-        (API.each_day, ((ends[0], 0.5), (ends[1], 1.0))),
-        (API.each_day_minutes, ((ends[0], 720.0), (ends[1], 1441.0))),
-        (API.by_minute, minutes((MIDNIGHT, MIDNIGHT, 0.0), (at(0, 1), at(0, 1), 1.0), (NOW, NOW, 0.0))),
+        (RECORDED.each_day, ((ends[0], 0.5), (ends[1], 1.0))),
+        (RECORDED.each_day_minutes, ((ends[0], 720.0), (ends[1], 1441.0))),
+        (RECORDED.by_minute, minutes((MIDNIGHT, MIDNIGHT, 0.0), (at(0, 1), at(0, 1), 1.0), (NOW, NOW, 0.0))),
     )
     days = list_days(world, API)
     assert len(days) == 90
@@ -137,7 +141,7 @@ def test_days_are_in_utc_and_today_is_partial() -> None:
 
 
 def test_no_data_means_no_days() -> None:
-    world = facts((API.each_day, ()), (API.each_day_minutes, ()), (API.by_minute, ()))
+    world = facts((RECORDED.each_day, ()), (RECORDED.each_day_minutes, ()), (RECORDED.by_minute, ()))
     assert attempt(lambda: list_days(world, API)) == Missing("Prometheus has no such series", "absent")
 
 
@@ -151,7 +155,7 @@ def minutes(*runs: tuple[datetime, datetime, float]) -> tuple[tuple[datetime, fl
 
 
 def list_spans(*runs: tuple[datetime, datetime, float]) -> list[tuple[datetime, datetime, float]]:
-    world = facts((API.by_minute, minutes(*runs, (at(0, 1), NOW, 1.0))))
+    world = facts((RECORDED.by_minute, minutes(*runs, (at(0, 1), NOW, 1.0))))
     return [(one.start, one.end, one.down_min) for one in list_outages(world, API)]
 
 

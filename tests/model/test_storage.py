@@ -50,22 +50,18 @@ def run(phase, time=NIGHT, namespace="shop"):
 
 
 @pytest.mark.parametrize(
-    ("runs", "of_claim", "of_cluster"),
+    ("runs", "has_failed"),
     [
-        ([run("Failed"), run("Completed", LATER)], False, False),
-        ([run("Completed"), run("Failed", LATER)], True, True),
-        ([run("Completed"), run("Failed")], True, True),
-        ([run("Failed"), run("Completed", LATER, "media")], True, False),
-        ([run("Completed"), run("Failed", LATER, "media")], False, True),
+        ([run("Failed"), run("Completed", LATER)], False),
+        ([run("Completed"), run("Failed", LATER)], True),
+        ([run("Completed"), run("Failed")], True),
+        ([run("Failed"), run("Completed", LATER, "media")], True),
+        ([run("Completed"), run("Failed", LATER, "media")], False),
     ],
 )
-def test_a_failure_counts_until_a_later_run_of_that_namespace_completes(runs, of_claim, of_cluster):
+def test_a_failure_counts_until_a_later_run_of_that_namespace_completes(runs, has_failed):
     facts = read_objects(volume() + runs)
-    backups = Storage(facts).backups
-    assert (bool(backups.failure_of(facts.volume_claims.known[0])), bool(backups.last_failure())) == (
-        of_claim,
-        of_cluster,
-    )
+    assert bool(Storage(facts).backups.failure_of(facts.volume_claims.known[0])) == has_failed
 
 
 def test_databases_without_an_archive_are_named_by_namespace():

@@ -83,7 +83,7 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
     taken = find_measure(claim, measured) if claim.measure else None
     if taken is None:
         return claim
-    if claim.is_target:  # a mistake in a target is shown beside it, and stops no build
+    if claim.is_target:  # a wrong total in a target only gets a remark
         claim = replace(claim, remark=_explain_wrong_total(claim, taken, measured))
     if not is_all(claim.expect) or taken.measure.unit == "text":
         return settle_target(claim, taken.measure.unit) if claim.typed else claim

@@ -4,7 +4,7 @@ import os
 import signal
 from collections.abc import Callable, Sequence
 from concurrent.futures import ProcessPoolExecutor
-from multiprocessing import get_context, parent_process
+from multiprocessing import active_children, get_context, parent_process
 from threading import Thread
 from typing import TypeVar
 
@@ -16,11 +16,17 @@ def map_in_workers(work: Callable[[_Share], _Result], shares: Sequence[_Share]) 
     """Return the result for each share of the work, from a process of its own.
 
     Raises:
-        BrokenExecutor: a worker was killed, or couldn't start.
+        BrokenExecutor: a worker was killed, or failed at its start.
+        OSError: the system starts no workers.
     """
     # A fork would start sooner, but could inherit a lock that one of our threads holds.
     with ProcessPoolExecutor(len(shares), get_context("spawn"), initializer=_start_worker) as pool:
-        return list(pool.map(work, shares))
+        try:
+            return list(pool.map(work, shares))
+        except BaseException:  # such as SIGTERM. Leaving the block would wait for each share
+            for worker in active_children():
+                worker.kill()
+            raise
 
 
 def _start_worker() -> None:

@@ -11,6 +11,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.files import check_files
+from kubefolio.cli.deploy.writers.installed_packages import pin_installed
 from kubefolio.cli.deploy.writers.missing_packages import TESTED_ENGINES
 from kubefolio.cli.deploy.writers.packages import read_lock
 from kubefolio.cli.deploy.writers.record import RECORD, read_record
@@ -240,3 +241,8 @@ def test_a_record_is_not_taken_for_a_deployment_whose_snapshot_is_plain():
 def test_without_a_site_nothing_is_recorded():
     assert "There's no site with kubefolio here" in init("--record-versions", status=2)
     assert list(Path().iterdir()) == []
+
+
+def test_a_package_that_only_some_systems_need_keeps_that_condition():
+    (line,) = pin_installed(['jmespath ; sys_platform != "aix"'])
+    assert line.text == f'jmespath=={metadata.version("jmespath")} ; sys_platform != "aix"'

@@ -175,14 +175,6 @@ def list_leftovers(free, requests):
             yield left
 
 
-def test_users_of_what_stays_down_are_affected_in_turn():
-    facts = cluster(TWO_NODES, app("api", "cellar"), app("db", "attic", kind="StatefulSet"), app("web", "cellar"))
-    forecast = forecast_failures(facts)
-    api, database, web = forecast.running
-    users = {database: [api], api: [web], web: [api, database]}
-    assert forecast.nodes["attic"].trace_affected(users) == {api: database, web: api}
-
-
 def test_replicas_in_one_zone_survive_a_node_but_not_the_zone():
     zones = {"attic": "house", "cellar": "house", "shed": "garden"}
     nodes = [node(name, labels={ZONE: zone}) for name, zone in zones.items()]

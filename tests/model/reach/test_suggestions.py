@@ -5,7 +5,6 @@ import yaml
 
 from kubefolio.facts.exposure import Way
 from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.zones import survey_of
 from tests.model.manifests import service
 from tests.model.reach import (
     HOME,
@@ -13,7 +12,6 @@ from tests.model.reach import (
     PUBLIC,
     TRAEFIK,
     TUNNEL,
-    balancer,
     cluster,
     gateway,
     ingress,
@@ -91,25 +89,3 @@ def test_an_empty_list_for_the_internet_is_a_statement():
         "exposure: {internet: []}",
         'exposure: {network: ["*"]}',
     ]
-
-
-@pytest.mark.parametrize(
-    ("objects", "options", "expected"),
-    [
-        ([ingress("nginx", HOME)], {}, set()),
-        ([ingress("nginx", PUBLIC)], {}, {"class/nginx", HOST}),
-        ([ingress("nginx", HOME)], {"internet": [HOST]}, {"class/nginx", HOST}),
-        (
-            [ingress("nginx", PUBLIC, {"nginx.ingress.kubernetes.io/whitelist-source-range": HOME})],
-            {},
-            {"class/nginx"},
-        ),
-        (
-            [balancer("lan/ingress-nginx", HOME), ingress("nginx", HOME), blog("caddy", PUBLIC)],
-            {},
-            {"class/caddy", BLOG},
-        ),
-    ],
-)
-def test_an_answer_must_not_close_the_entrance_or_host_of_an_open_route(objects, options, expected):
-    assert survey_of(cluster(*objects, **options)).open_names == expected

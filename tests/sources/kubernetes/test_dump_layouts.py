@@ -233,3 +233,25 @@ def test_an_archive_with_many_global_attributes_is_refused(tmp_path):
     warnings = []
     read(tmp_path / "bundle.tar.gz", warnings.append)
     assert warnings == ["kubernetes: bundle.tar.gz: the archive is damaged. Copy it again"]
+
+
+@pytest.mark.parametrize(
+    ("encoding", "problem"), [("utf-8", ""), ("utf-8-sig", ""), ("utf-16", ""), ("cp1252", "it isn't UTF-8 text")]
+)
+def test_a_name_with_an_accent_is_read_whole_or_the_file_is_refused(tmp_path, encoding, problem):
+    node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}, "status": {"nodeInfo": {"osImage": "José"}}}
+    (tmp_path / "dump.json").write_text(json.dumps(node, ensure_ascii=False), encoding)
+    warnings = []
+    facts = read(tmp_path / "dump.json", warnings.append)
+    if problem:
+        assert problem in str(warnings[0])
+    else:
+        assert "José" in str(facts.nodes.value)
+
+
+def test_a_pods_log_may_have_any_bytes(tmp_path):
+    log = (
+        b"\n==== START logs for container a of pod b/c ====\n\xe9\xff\n==== END logs for container a of pod b/c ====\n"
+    )
+    (tmp_path / "dump.txt").write_bytes(json.dumps(SHOP).encode() + log)
+    assert len(read(tmp_path / "dump.txt").deployments.value) == 1

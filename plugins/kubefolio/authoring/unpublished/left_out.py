@@ -31,7 +31,7 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.page_text import list_todos, remove_todos, replace_todos
 from kubefolio.support.terminal import is_owners_terminal, plain
 
-_TO_CHOOSE = "Move each one into a private folder, or publish it with 'private: false' in its front matter"
+_TO_CHOOSE = "In each one's front matter, write 'private: true' to keep it out, or 'private: false' to publish it"
 
 
 @frozen

@@ -11,7 +11,7 @@ from kubefolio.authoring.unpublished.left_out import LeftOut
 from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.deploy.writers.values import read_section
-from kubefolio.cli.deploy.writers.vendor import list_wheels
+from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
@@ -52,7 +52,7 @@ def _examine_other_configuration() -> Iterator[Finding]:
 
 def _list_builders() -> Iterator[tuple[str, str, str]]:
     """Yield each file that chooses the release for CI or the pod, with that release, and how to update it."""
-    for wheel in list_wheels():
+    for wheel in list_deployed_wheels():
         yield "vendor/", wheel.name.split("-")[1], f"run: kubefolio init --deploy {find_way() or 'pages'}"
     for file in sorted((*Path().glob("requirements*.txt"), *Path().glob("docs/requirements*.txt"))):
         for release in _PINNED.findall(read_leniently(file)):

@@ -146,7 +146,7 @@ class Verdicts:
         listed = list(filterfalse(self._has_hidden_part, inside))
         if inside and not listed:
             return True
-        # The URL of a namesake has its namespace. It has to stay if a redirect would tell what the alias stands for.
+        # The URL of a namesake has its namespace. A new URL would tell a visitor what the alias stands for.
         homes = Counter(name for home, name in set(self.places) if not self._has_hidden_part(home))
         return any(homes[name] > 1 for name in listed) and self.is_in_other_names(namespace)
 

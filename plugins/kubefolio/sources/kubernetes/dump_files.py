@@ -15,7 +15,7 @@ from typing import IO, NamedTuple, Self
 
 from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
-from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches, read_text, refuse
+from kubefolio.sources.kubernetes.dump_text import NOT_UTF8, decode_item, list_batches, read_text, refuse
 from kubefolio.support.errors import SourceError
 from kubefolio.support.go_yaml import Plain, decode
 
@@ -163,6 +163,8 @@ class DumpFile(NamedTuple):
                 return read_text(stream, allowance)
         except OSError as error:
             raise refuse(str(self.path), str(error.strerror), "Correct the path") from None
+        except UnicodeDecodeError:  # UTF-16 that's cut off
+            raise refuse(str(self.path), *NOT_UTF8) from None
 
 
 @contextmanager

@@ -32,7 +32,7 @@ def read_if_there(path: str | Path) -> str:
     file = Path(path)
     if not file.is_file():
         return ""
-    return to_text(file.read_bytes(), "replace").replace("\r\n", "\n")
+    return to_text(file.read_bytes(), "replace").replace("\r\n", "\n").replace("\r", "\n")
 
 
 def refuse_other_encodings() -> None:

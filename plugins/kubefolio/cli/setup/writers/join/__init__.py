@@ -12,6 +12,7 @@ import yaml
 from kubefolio.authoring.menus import walk_nav
 from kubefolio.cli.setup.writers.join import toml_file, yaml_file
 from kubefolio.cli.setup.writers.join.setting import set_in_yaml
+from kubefolio.config.mistakes import refuse_unknown_plugins
 from kubefolio.config.mkdocs_yml import (
     GATE_PLUGIN,
     GUARD,
@@ -86,6 +87,7 @@ def plan_edits(folder: Path, options: Mapping[str, Any]) -> list[Edit]:
     if options.get("engine") == "zensical":
         files = files[-1:]  # beside a file of its own, it doesn't read mkdocs.yml
     for file in files:
+        refuse_unknown_plugins(file)
         config = read_config_file(file)
         if file.suffix != ".toml" and (language := _find_unstated_language(config, files[-1])):
             config["theme"] = {"language": language}
