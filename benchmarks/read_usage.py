@@ -20,7 +20,6 @@ import msgspec
 from benchmarks.facts import NOW, read_objects
 from benchmarks.query_costs import QueryCost, Server
 from benchmarks.world import build_world, count_nodes
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.recording.history import write_uptime
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.collect.recording.traffic import keep_traffic
@@ -31,6 +30,7 @@ from kubefolio.measures import QUERIES
 from kubefolio.model.zones import locate
 from kubefolio.privacy.aliases import AliasSettings, read_key
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 
 ROUND_S = 900
 _HAS_CACHE = "cache_dir" in inspect.signature(prometheus.read).parameters

@@ -16,13 +16,13 @@ from benchmarks.query_costs import Server
 from benchmarks.remote_write import serving_series
 from benchmarks.table import Line, Report, share
 from benchmarks.world import build_world
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.traffic import NO_TRAFFIC, Traffic
 from kubefolio.measures import QUERIES
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 
 APPLICATIONS = 1000
 FEW = 30

@@ -9,7 +9,6 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from benchmarks.table import Line, Report
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.recording.history import write_history
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
@@ -17,6 +16,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.monitoring import DAY, HOUR, NOW, Front, series
 from tests.real.servers.faults import Answer, Faults, Request
 from tests.real.servers.httpserver import serving

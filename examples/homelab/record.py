@@ -22,7 +22,6 @@ from examples.homelab.world.definitions import build_definitions
 from examples.homelab.world.inventory import load_cluster
 from examples.homelab.world.metrics import write_metrics
 from examples.homelab.world.names import NOW
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.read import collect
 from kubefolio.collect.reading.track_record import add_track_record
 from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
@@ -33,6 +32,7 @@ from kubefolio.measures import load_catalogue
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
+from kubefolio.support.problems import ignore
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.faults import Answer, reply
 from tests.real.servers.faulty import faulty_proxy

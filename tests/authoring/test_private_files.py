@@ -34,6 +34,10 @@ SLIPS = (
 )
 
 
+def list_mistakes(private):
+    return {mistake.text for mistake in private.mistakes}
+
+
 def read(folder, files, patterns="", **config):
     site = SmallSite(folder)
     site.write("mkdocs.yml", yaml.safe_dump({"plugins": [{"kubefolio": {"private_docs": patterns}}], **config}))
@@ -115,7 +119,7 @@ def test_a_clear_mark_decides(tmp_path, page, is_private):
 def test_an_unclear_mark_is_a_mistake_and_publishes_nothing(tmp_path, page, line):
     private = read(tmp_path, {"a.md": page})
     assert private.paths == {"a.md"}
-    assert [mistake.split(": ")[0] for mistake in private.mistakes] == [f"docs/a.md:{line}"]
+    assert [(mistake.file, mistake.line) for mistake in private.mistakes] == [("docs/a.md", line)]
 
 
 def test_patterns_and_folder_defaults_choose_files(tmp_path):
@@ -227,7 +231,7 @@ def test_the_logo_and_a_background_stay_public(tmp_path):
 @pytest.mark.parametrize("include", ['--8<-- "docs/a.md:4:5"', "--8<--\ndocs/a.md\n--8<--", "{%- include 'a.md' %}"])
 def test_a_public_page_may_not_include_a_private_one(tmp_path, include):
     private = read(tmp_path, {"a.md": PRIVATE, "b.md": '--8<-- "part.inc"', "../part.inc": include})
-    assert private.mistakes == {"part.inc: includes docs/a.md, which is private. Link to it instead"}
+    assert list_mistakes(private) == {"part.inc: includes docs/a.md, which is private. Link to it instead"}
 
 
 def test_what_private_pages_mention_excuses_no_name_in_the_scan(tmp_path):
@@ -269,7 +273,7 @@ def test_menus_lose_private_entries_and_their_sections(tmp_path):
 @pytest.mark.parametrize("pattern", ["./ops/*.md", "**/r.md", "ops/{r,s}.md", "ops/@(r|s).md", "ops/?.md"])
 def test_an_include_with_a_pattern_cannot_publish_a_private_page(tmp_path, pattern):
     private = read(tmp_path, {"a.md": f'{{% include-markdown "{pattern}" %}}', "ops/r.md": PRIVATE})
-    assert private.mistakes == {"docs/a.md: includes docs/ops/r.md, which is private. Link to it instead"}
+    assert list_mistakes(private) == {"docs/a.md: includes docs/ops/r.md, which is private. Link to it instead"}
 
 
 def test_translated_pictures_and_fallback_links_follow_a_private_page(tmp_path):
@@ -354,7 +358,7 @@ def test_a_mark_in_a_file_with_nearly_the_right_name_is_a_mistake(tmp_path, name
     private = read(
         tmp_path, {"ops/deep/a.md": "", f"ops/{name}": "private: true\n", "package.json": '{"private": true}'}
     )
-    assert private.mistakes == {f"docs/ops/{name}: only a file named .meta.yml can mark a folder. Rename it"}
+    assert list_mistakes(private) == {f"docs/ops/{name}: only a file named .meta.yml can mark a folder. Rename it"}
     assert "ops/deep/a.md" in private.paths
 
 
@@ -364,7 +368,7 @@ def test_a_slip_in_a_folders_mark_has_its_line_unless_the_pages_are_private_anyw
         "ops/a/b.md": "",
         "ops/a/c.md": "---\nprivat: true\n---\n",
     }
-    places = {mistake.split(": ")[0] for mistake in read(tmp_path, files).mistakes}
+    places = {f"{mistake.file}:{mistake.line}" for mistake in read(tmp_path, files).mistakes}
     assert places == {"docs/ops/a/.meta.yml:3", "docs/ops/a/c.md:2"}
     assert read(tmp_path, {}, "/ops/").mistakes == set()
     assert read(tmp_path, {"ops/.meta.yml": "private: true"}).mistakes == set()
@@ -376,7 +380,7 @@ def test_a_slip_in_a_folders_mark_has_its_line_unless_the_pages_are_private_anyw
 )
 def test_the_option_at_the_wrong_depth_is_a_mistake(tmp_path, config):
     (mistake,) = read(tmp_path, {"ops/a.md": ""}, **config).mistakes
-    assert mistake == "mkdocs.yml: nothing reads 'private_docs' there. Move it below 'kubefolio:'"
+    assert mistake.text == "mkdocs.yml: nothing reads 'private_docs' there. Move it below 'kubefolio:'"
 
 
 def test_links_into_a_private_folder_that_is_not_there_leave_their_text(tmp_path):
@@ -438,5 +442,5 @@ def test_a_folder_with_nearly_the_name_of_a_private_one_is_a_mistake(tmp_path):
     assert read(tmp_path, files, "/unpublished/\n/cluster-1/\n/services-internal/").mistakes == set()
     assert read(tmp_path, files, "/runbooks/").mistakes == set()
     (mistake,) = read(tmp_path, {"runbooks/.meta.yml": "private: true"}).mistakes
-    assert mistake.startswith("docs/runbook/ is public, and looks like the private docs/runbooks/.")
+    assert mistake.text.startswith("docs/runbook/ is public, and looks like the private docs/runbooks/.")
     assert read(tmp_path, {"runbook/.meta.yml": "private: false"}).mistakes == set()

@@ -87,11 +87,9 @@ def test_window_of_a_measure_of_one_moment_is_an_error_of_the_ledger() -> None:
         check_one("- {id: a, says: b, measure: nodes.total, window: 30d, expect: 3}", scenario("healthy"))
 
 
-def test_log_line_has_file_expected_and_measured_value() -> None:
+def test_log_line_has_expected_and_measured_value() -> None:
     lines = {name: describe(one) for name, one in verdicts(scenario("healthy")).items()}
-    assert lines["probes"] == (
-        "claims.yml:20: claim 'probes' failed: expected >= 99.9 %, found 99.86% (probes.availability.30d)"
-    )
+    assert lines["probes"] == ("claim 'probes' failed: expected >= 99.9 %, found 99.86% (probes.availability.30d)")
     assert lines["nodes"].endswith("passed: expected == 3, found 3 (nodes.total)")
     assert "is stated: nothing" in lines["intrusions"]
     assert "couldn't be checked: the source did not answer" in describe(verdicts(scenario("missing"))["nodes"])

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from kubefolio.claims import Claim, Ledger, Place, parse_ledger, parse_page
+from kubefolio.claims import Claim, Ledger, parse_ledger, parse_page
 from kubefolio.support.errors import LedgerError
+from kubefolio.support.problems import Place
 
 GOOD = """\
 - id: applications

@@ -11,9 +11,10 @@ import yaml
 
 from kubefolio.claims import NO_CLAIMS
 from kubefolio.claims.find import find_numbers
-from kubefolio.claims.ledger import Claim, Place
+from kubefolio.claims.ledger import Claim
 from kubefolio.cli.claim_edits import plan_claims, plan_links
 from kubefolio.support.errors import LedgerError
+from kubefolio.support.problems import Place
 from tests.engines.sites import SmallSite
 from tests.forking import forked
 

@@ -32,6 +32,7 @@ from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
 from kubefolio.support.errors import LedgerError, SettingsError, SnapshotError
 from tests.privacy import edition, public
 from tests.rendering.components.inert import take_apart, to_html
+from tests.reports import add_texts
 from tests.scenarios import SHARES_HOSTILE, SITE, scenario, without
 from tests.scenarios.moments import BUILD
 from tests.scenarios.objects import U, application, found
@@ -192,7 +193,7 @@ def test_the_overview_lists_unreachable_clusters() -> None:
     assert "edge: The cluster could not be read." in overview
     assert "Could not be read" in overview
     assert [state_of(one) for one in DOWN_TOO.clusters] == [SNAPSHOT, DOWN]
-    assert list_site_problems(DOWN_TOO) == ("edge: it was not there",)
+    assert [problem.text for problem in list_site_problems(DOWN_TOO)] == ["edge: it was not there"]
 
 
 @pytest.mark.slow
@@ -238,10 +239,10 @@ def test_a_missing_snapshot_does_not_affect_other_clusters(tmp_path: Path) -> No
     (tmp_path / "lab.json").write_text("no snapshot")
     options = {"clusters": {**given["clusters"], "edge": {"snapshot": "e.json"}, "lab": {"snapshot": "lab.json"}}}  # type: ignore[dict-item]
     said: list[str] = []
-    made = read_site(parse_settings(options, tmp_path), BUILD, warn=said.append)
+    made = read_site(parse_settings(options, tmp_path), BUILD, report=add_texts(said))
     assert [state_of(one) for one in made.clusters] == [SNAPSHOT, DOWN, DOWN]
     assert [line.partition(":")[0] for line in said] == ["edge", "lab"]
-    assert set(list_site_problems(made)) >= {
+    assert {problem.text for problem in list_site_problems(made)} >= {
         f"{name}: the cluster's snapshot could not be read" for name in ("edge", "lab")
     }
 

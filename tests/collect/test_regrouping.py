@@ -28,6 +28,7 @@ from tests.compat.sites import run
 from tests.model.programs import program, summarise
 from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
+from tests.reports import add_texts, fail_at_problem
 from tests.scenarios import SITE
 from tests.scenarios.objects import found
 from tests.sources.gitops.conftest import write
@@ -76,7 +77,7 @@ def read_cluster(units=UNITS):
 def corrected(request, tmp_path):
     """Return a function that reads the sources with these corrections."""
 
-    def correct(warn=pytest.fail, units=UNITS, **entries):
+    def correct(report=fail_at_problem, units=UNITS, **entries):
         stated = StatedApplications(**entries)
         facts = FactSet() if request.param == "git" else read_cluster(units)
         if request.param != "cluster":
@@ -84,7 +85,7 @@ def corrected(request, tmp_path):
                 GitopsSettings(url=str(write(tmp_path, list_files(units)))), None, splits=stated.splits
             ).declared
             facts = replace(facts, declared_applications=found(*declared, source="gitops"))
-        return state_applications(facts, stated, warn, ALL_NAMES)
+        return state_applications(facts, stated, report, ALL_NAMES)
 
     return correct
 
@@ -121,7 +122,7 @@ def test_corrections_apply_in_order(corrected):
 )
 def test_an_entry_that_cannot_apply_is_a_warning(corrected, entries, ending):
     warnings = []
-    assert list_shown(corrected(warnings.append, **entries)) == ["gitea", "quokka", "sessions", "shop"]
+    assert list_shown(corrected(add_texts(warnings), **entries)) == ["gitea", "quokka", "sessions", "shop"]
     assert [warning[-len(ending) :] for warning in warnings] == [ending]
 
 

@@ -25,6 +25,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.track_record import build_chart, describe_dates
 from kubefolio.support.files import cache_folder
+from tests.reports import add_texts
 
 NOW = datetime(2026, 11, 22, tzinfo=UTC)
 CONFIG = Path("mkdocs.yml")
@@ -106,7 +107,7 @@ def commit(day, author="Robin", files=(), **applications):
 def read(*, records=False):
     """Return the site's facts, and the warnings."""
     warnings = []
-    edition = read_site(load_settings(CONFIG), NOW, warn=warnings.append, records=records, with_track_record=True)
+    edition = read_site(load_settings(CONFIG), NOW, report=add_texts(warnings), records=records, with_track_record=True)
     return edition.facts, [line for line in warnings if line.startswith("track record")]
 
 

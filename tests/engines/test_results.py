@@ -11,7 +11,7 @@ import markdown
 import pytest
 from bs4 import BeautifulSoup
 
-from kubefolio.claims import Claim, Ledger, Place, check_claims
+from kubefolio.claims import Claim, Ledger, check_claims
 from kubefolio.claims.results import parse_results
 from kubefolio.collect.read import read_example
 from kubefolio.facts.past.history import State
@@ -19,6 +19,7 @@ from kubefolio.measures import measure_all
 from kubefolio.measures.traffic import describe_probe_share
 from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
+from kubefolio.support.problems import Place
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
 

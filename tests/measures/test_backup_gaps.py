@@ -7,11 +7,12 @@ from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.claims.check import check_claims, describe
-from kubefolio.claims.ledger import Claim, Ledger, Place
+from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.factset import readings
 from kubefolio.facts.past.history import History, State, rename
 from kubefolio.measures import CATALOGUE, measure_all
+from kubefolio.support.problems import Place
 from tests.measures.test_recovery import ago, restore
 from tests.model.backup_objects import volsync, volume
 from tests.model.manifests import thing

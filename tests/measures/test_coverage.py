@@ -6,11 +6,12 @@ from math import inf
 import pytest
 
 from kubefolio.claims import Verdict, check_claims
-from kubefolio.claims.ledger import Claim, Ledger, Place
+from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.base import Bounds, Measure, Unit, Windowed, format_value, take
 from kubefolio.measures.coverage import qualify_value
 from kubefolio.rendering.components.verdict import format_target, render_caveat, word_verdict
+from kubefolio.support.problems import Place
 
 DAY = timedelta(days=1)
 

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.claims import check_claims
-from kubefolio.claims.ledger import Claim, Ledger, Place
+from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.collect.newcomers import list_named, list_recorded
 from kubefolio.collect.recording.states import take_state
 from kubefolio.facts.factset import FactSet
@@ -18,6 +18,7 @@ from kubefolio.model.lookup import index_listed
 from kubefolio.privacy.decisions import Choice
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from kubefolio.support.problems import Place
 from tests.engines.sites import SmallSite
 from tests.model.manifests import thing
 from tests.model.programs import program, route

@@ -12,6 +12,10 @@ from tests.scenarios.named_deployment import write_deployment
 DUMP = {"sources": {"kubernetes": {"dump": "dump"}}}
 
 
+def list_warned(content):
+    return [warning.text for warning in content.log.list_warnings()]
+
+
 @pytest.fixture
 def content(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -89,7 +93,7 @@ def test_another_kubeconfig_or_alias_key_counts_at_the_next_build(content, file,
 def test_another_engine_asks_for_a_restart(content):
     read(content, {})
     read(content, {"engine": "zensical"})
-    assert content.log.list_warnings() == ("engine: to use another one, stop this and run: kubefolio serve",)
+    assert list_warned(content) == ["engine: to use another one, stop this and run: kubefolio serve"]
 
 
 @pytest.mark.parametrize("file", ["own.py", "team.yml", "rack.yml", "dump/part.md"])
@@ -104,7 +108,7 @@ def test_each_build_says_why_a_source_failed(content):
     Path("kubeconfig").write_text("contexts: [{name: work}]")
     options = {"sources": {"kubernetes": "wrok"}}
     assert read(content, options) is read(content, options)
-    assert content.log.list_warnings() == ("kubernetes: the kubeconfig has no context wrok. Did you mean 'work'?",)
+    assert list_warned(content) == ["kubernetes: the kubeconfig has no context wrok. Did you mean 'work'?"]
 
 
 @pytest.mark.parametrize("has_dangling_link", [False, True])

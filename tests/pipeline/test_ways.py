@@ -18,8 +18,9 @@ from msgspec.structs import replace
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.last_data import find_last_data, find_sources_folder, list_last_data
+from kubefolio.collect.stated.name_filter import ALL_NAMES
 from kubefolio.config.load import load_settings
-from kubefolio.pipeline.rules import fold_alike, judge_pages
+from kubefolio.pipeline.rules import fold_alike
 from kubefolio.support.files import cache_folder, find_asset
 from tests.cli.writers.test_beside import git
 from tests.engines.sites import Outcome, SmallSite
@@ -29,6 +30,7 @@ from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.faulty import faulty_http
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import write_kubeconfig
+from tests.reports import add_texts
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 
@@ -361,7 +363,7 @@ def preview():
     """Read as a preview does, and return the file that it names for the old cluster."""
     told = []
     now = datetime(2026, 1, 2, tzinfo=UTC)
-    read_site(load_settings(FILE), now, policy=Policy(is_serving=True), config_file=FILE, warn=told.append)
+    read_site(load_settings(FILE), now, policy=Policy(is_serving=True), config_file=FILE, report=add_texts(told))
     return next((Path(line.split()[-1]) for line in told if "serve --from" in line), None)
 
 
@@ -556,8 +558,8 @@ def test_an_api_server_that_has_failed_is_not_asked_for_prometheus(proxied, tmp_
 
 def test_unknown_applications_are_counted_and_the_advised_command_lists_them(proxied, lab):
     names = ["gitea", "grafana", "immich", "plex"] * 2
-    mistakes = [f"docs/a.md:{line}: unknown application '{name}'. Use its name" for line, name in enumerate(names)]
-    (folded,) = fold_alike(list(judge_pages(mistakes)))
+    mistakes = [ALL_NAMES.explain_unknown_application(name) for name in names]
+    (folded,) = fold_alike(mistakes)
     assert "(and 3 more)" in folded.text
     proxied.write("docs/a.md", "---\nprivate: true\n---\n" + "".join(f"[It](app:{name})\n\n" for name in names))
     lab.reinstall("second")

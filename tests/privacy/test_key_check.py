@@ -8,6 +8,7 @@ from kubefolio.privacy.key_check import check_key
 from kubefolio.support.errors import SettingsError
 from tests.privacy import public, redactor
 from tests.privacy.test_names import namespaces
+from tests.reports import add_texts
 
 FACTS = namespaces("zorg")
 GONE = redactor().names.alias_of("gone")
@@ -16,7 +17,7 @@ FOREIGN = "name-bcdfghj"
 
 def check(shown, table=(), **choice):
     warnings = []
-    check_key(redactor(*shown, names=Choice(**choice)).names, shown, dict(table), warnings.append)
+    check_key(redactor(*shown, names=Choice(**choice)).names, shown, dict(table), add_texts(warnings))
     return warnings
 
 

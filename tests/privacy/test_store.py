@@ -10,6 +10,7 @@ import pytest
 
 from kubefolio.privacy.aliases import AliasSettings, read_key, refuse_published, write_table
 from kubefolio.support.errors import SettingsError
+from tests.reports import add_texts
 
 
 def mode(path: Path) -> int:
@@ -18,7 +19,7 @@ def mode(path: Path) -> int:
 
 def key_of(settings: AliasSettings) -> tuple[bytes, list[str]]:
     told: list[str] = []
-    return read_key(settings, told.append), told
+    return read_key(settings, add_texts(told)), told
 
 
 def test_key_is_created_once_with_private_permissions(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

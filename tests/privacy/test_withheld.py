@@ -10,6 +10,7 @@ from kubefolio.privacy.decisions import Choice
 from kubefolio.privacy.key_check import check_key
 from kubefolio.support.errors import SettingsError
 from tests.privacy import public, redactor
+from tests.reports import add_texts
 from tests.scenarios.objects import found
 
 
@@ -43,5 +44,5 @@ def test_without_the_key_a_snapshot_that_may_show_a_private_name_stops_the_build
     names = redactor(names=Choice(alias=("name-bcdfghj",), **choice)).names
     warnings = []
     with pytest.raises(SettingsError, match="1 private name") if stops else nullcontext():
-        check_key(names, [FactSet(edition="public", withheld=withheld)], {}, warnings.append)
+        check_key(names, [FactSet(edition="public", withheld=withheld)], {}, add_texts(warnings))
     assert len(warnings) == (not stops)

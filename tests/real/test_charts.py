@@ -11,12 +11,12 @@ import urllib3
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.factset import readings
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.owner import add_owner_measures
 from kubefolio.rendering.components.notice import Site
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

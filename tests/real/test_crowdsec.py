@@ -3,7 +3,6 @@
 import pytest
 
 from kubefolio.claims import parse_ledger
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.queries import BLOCKS
@@ -11,6 +10,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.checks.network import find_blocked_attackers
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.claims import parse_ledger
-from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import load_catalogue
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.model.manifests import deployment, labels, thing
 from tests.model.upstream import cilium, istio, longhorn, node, pod_spec, running, shop, synced, velero
 from tests.real.conftest import skip_or_fail_without_server

@@ -11,9 +11,9 @@ from msgspec.structs import replace
 from benchmarks.facts import NOW as WEEK_END
 from benchmarks.metrics import list_series
 from benchmarks.remote_write import serving_series
-from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import QUERIES
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import NOW
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

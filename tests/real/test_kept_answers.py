@@ -9,7 +9,6 @@ import pytest
 import urllib3
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.measures import CATALOGUE
@@ -17,6 +16,7 @@ from kubefolio.sources import prometheus
 from kubefolio.sources.prometheus.present import ask_until_now
 from kubefolio.sources.prometheus.restarts import ask_for_restarts
 from kubefolio.sources.prometheus.store import Store
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, running_front, series
 from tests.real.servers.process import wait_until

@@ -20,6 +20,7 @@ from tests.real.servers.faults import Answer
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.kubeconfig import CONTEXT
 from tests.real.servers.ports import free_port
+from tests.reports import add_texts
 
 SECRET = "s3cr3t-of-the-owner"
 
@@ -42,7 +43,7 @@ def write(path: Path, user: Mapping[str, Any], **cluster: Any) -> Path:  # any f
 def why(kubeconfig: Path, **settings: Any) -> str:  # any setting
     """Return the logged error when everything is missing, and check that the public reason has no details."""
     told: list[str] = []
-    seen = look(kubeconfig, told.append, **settings)
+    seen = look(kubeconfig, add_texts(told), **settings)
     assert set(seen.causes) == set(seen.readings)
     assert set(seen.causes.values()) == {"failed"}
     (reason,) = set(seen.reasons.splitlines())

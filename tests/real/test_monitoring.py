@@ -7,7 +7,6 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.claims import parse_ledger
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.edition import make_public
 from kubefolio.collect.read import read_site
 from kubefolio.collect.recording.history import write_history
@@ -21,13 +20,14 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import QUERIES, Catalogue, measure_all, power
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.promql import BY_ID, latest
-from kubefolio.pipeline.rules import Severity, judge_sources
+from kubefolio.pipeline.rules import judge_sources
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.uptime import describe_uptime
 from kubefolio.rendering.pages.badges.files import build_files
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.reliability.view import build_pages
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import Severity, ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front, series
 from tests.real.servers import faults

@@ -11,7 +11,6 @@ from typing import Any
 
 import pytest
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
@@ -21,6 +20,7 @@ from kubefolio.facts.problems import failed_sources, list_problems
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot
 from kubefolio.measures import CATALOGUE
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.problems import ignore
 from tests.comparisons import read_upstream_crds
 from tests.engines.sites import SmallSite
 from tests.real.conftest import skip_or_fail_without_server
@@ -32,6 +32,7 @@ from tests.real.servers.definitions import build_crd
 from tests.real.servers.faults import Answer
 from tests.real.servers.faulty import FaultyProxy, faulty_proxy
 from tests.real.servers.kubeclient import ApiServer
+from tests.reports import add_texts
 
 GROUP = "queues.alder.example"
 TOPICS = f"topics.{GROUP}"
@@ -120,7 +121,7 @@ def _front(server: ApiServer) -> Iterator[FaultyProxy]:
 def read(kubeconfig: Path, *kinds: str, **settings: Any) -> tuple[FactSet, list[str]]:
     source = KubernetesSettings(**{"kubeconfig": str(kubeconfig), "page_size": 3} | settings)
     told: list[str] = []
-    return read_sources(SourcesSettings(source), CATALOGUE, NOW, ignore, told.append, kinds=kinds), told
+    return read_sources(SourcesSettings(source), CATALOGUE, NOW, ignore, add_texts(told), kinds=kinds), told
 
 
 def ask_kubectl(server: ApiServer, name: str) -> list[dict[str, str]]:

@@ -7,7 +7,6 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.measures import QUERIES
@@ -16,6 +15,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.base import World
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

@@ -24,6 +24,7 @@ from tests.real.conftest import StartFaultyHttp
 from tests.real.reading import NOON, START
 from tests.real.servers import faults
 from tests.real.servers.faulty import FaultyHttp, prometheus_answer
+from tests.reports import add_texts
 
 YESTERDAY = NOON - timedelta(days=1)
 BROKEN = min(QUERIES, key=lambda query: query.id)
@@ -57,7 +58,7 @@ def test_the_snapshot_is_not_used_while_prometheus_is_reachable(settings: Settin
 def test_only_failed_queries_come_from_the_snapshot(settings: Settings, server: FaultyHttp) -> None:
     server.faults.set(ASKED, faults.status(422))
     told: list[str] = []
-    facts = read_site(settings, NOON, warn=told.append).facts
+    facts = read_site(settings, NOON, report=add_texts(told)).facts
     (result,) = stood_in(facts)
     recorded = {one.id: one for one in read_snapshot(Path(settings.snapshot or "")).queries.known}
     assert result == msgspec.structs.replace(recorded[BROKEN.id], from_snapshot=True)

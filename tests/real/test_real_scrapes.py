@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.advice.metrics import examine_prometheus
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.uptime import minute_of, time_of
 from kubefolio.measures import CATALOGUE
 from kubefolio.sources import prometheus
 from kubefolio.sources.prometheus.targets import read_scrapes
+from kubefolio.support.problems import ignore
 from tests.model.manifests import deployment
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.servers.faults import Answer, Faults

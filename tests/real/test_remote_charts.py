@@ -128,7 +128,7 @@ def of_chart(name, url, version="7.1.0", values="{}"):
 
 def read_applications(folder, files, **options):
     warnings = []
-    facts = read(GitopsSettings(url=str(write(folder / "infra", files)), **options), folder / "cache", warnings.append)
+    facts = read(GitopsSettings(url=str(write(folder / "infra", files)), **options), folder / "cache", warnings.extend)
     return {declared.name: declared for declared in facts.declared}, warnings
 
 
@@ -163,7 +163,9 @@ def test_charts_are_rendered_with_the_owners_values_and_then_need_no_helm(server
     assert read_applications(tmp_path, files, pull_charts=True) == (declared, [])
     shutil.rmtree(tmp_path / "cache")
     _, warnings = read_applications(tmp_path, files, pull_charts=True)
-    assert warnings == ["gitops: pull_charts: helm isn't on the PATH. Install Helm 3.17 or newer"]
+    assert [warning.text for warning in warnings] == [
+        "gitops: pull_charts: helm isn't on the PATH. Install Helm 3.17 or newer"
+    ]
 
 
 def test_a_chart_that_fails_costs_only_its_own_details(servers, tmp_path):
@@ -183,8 +185,8 @@ def test_a_chart_that_fails_costs_only_its_own_details(servers, tmp_path):
         "broken": ("Helm couldn't render its chart",),
     }
     assert declared["broken"].main_tag == "3.0.0"
-    assert "can't pull the chart web 9.9.9" in warnings[0]
-    assert "broken on purpose" in warnings[1]
+    assert "can't pull the chart web 9.9.9" in warnings[0].text
+    assert "broken on purpose" in warnings[1].text
 
 
 def test_rendering_keeps_what_the_values_tell_unless_it_refutes_that(servers, tmp_path):
@@ -217,7 +219,7 @@ def test_endless_charts_take_no_time_from_others_and_only_changes_are_rendered_a
     with listen(reports.append):
         declared, warnings = read_applications(tmp_path, files, pull_charts=True, max_render_s=1)
     assert [name for name in declared if declared[name].is_rendered] == ["fine"]
-    assert "'a': Helm needs more than 1 s of CPU. Raise sources.gitops.max_render_s" in warnings[0]
+    assert "'a': Helm needs more than 1 s of CPU. Raise sources.gitops.max_render_s" in warnings[0].text
     assert any(re.fullmatch(r"rendering charts, [1-3] of 4, \d+ s", report) for report in reports)
     assert take_rendered() == ["a", "b", "broken", "fine"]
 
@@ -352,14 +354,14 @@ def test_silent_servers_share_one_limit_and_the_next_run_pulls_what_was_left(ser
         for number, server in enumerate(silent):
             files |= of_chart(f"a{number}", f"http://127.0.0.1:{server.getsockname()[1]}")
         _, warnings = read_applications(tmp_path, files, pull_charts=True, timeout_s=2)
-        assert "left to the next run" in "".join(warnings)
+        assert "left to the next run" in "".join(warning.text for warning in warnings)
         contacted, _, _ = select.select(silent, [], [], 0)
         assert contacted
         for server in contacted:
             server.close()  # another pull would be refused
         declared, warnings = read_applications(tmp_path, files, pull_charts=True, timeout_s=2)
     assert declared["web"].is_rendered
-    assert ["try again in 5 minutes" in warning for warning in warnings] == [True] * 7
+    assert ["try again in 5 minutes" in warning.text for warning in warnings] == [True] * 7
 
 
 def test_invalid_inline_values_are_not_taken_for_the_charts_defaults(servers, tmp_path):

@@ -12,10 +12,10 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.claims import check_claims, parse_ledger
 from kubefolio.cli.advice.metrics import examine_prometheus
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE, load_catalogue, measure_all
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.model.manifests import thing
 from tests.privacy import public
 from tests.real.conftest import skip_or_fail_without_server

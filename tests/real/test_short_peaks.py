@@ -7,9 +7,9 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.callbacks import ignore
 from kubefolio.measures import QUERIES
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import NOW
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

@@ -9,7 +9,6 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.edition import make_public
 from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.collect.recording.recall import recall_uptime
@@ -23,6 +22,7 @@ from kubefolio.model.zones import locate, state_exposure
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.model.manifests import deployment, thing
 from tests.real.monitoring import DAY, END, HOUR, NOW
 from tests.real.servers.prometheus import running_prometheus

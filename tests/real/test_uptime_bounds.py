@@ -5,7 +5,6 @@ from itertools import groupby
 
 import pytest
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.recording.history import write_history
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
@@ -15,6 +14,7 @@ from kubefolio.measures import measure_all
 from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.measures.availability.objective import WINDOWS
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, running_front, series
 from tests.real.servers.prometheus import running_prometheus

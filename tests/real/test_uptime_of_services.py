@@ -9,7 +9,6 @@ from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
 from kubefolio.cli.advice.metrics import examine_prometheus
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.recording.history import write_uptime
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
@@ -21,6 +20,7 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.measures.availability import OBJECTIVES, read_window
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.model.manifests import deployment, service, thing
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, running_front

@@ -4,7 +4,6 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.cli.advice.metrics import examine_prometheus
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.read import read_example
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, answer
@@ -13,6 +12,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.metrics.view import build_pages
 from kubefolio.sources import prometheus
+from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import END, NOW, series
 from tests.real.servers.prometheus import running_prometheus, running_victoria_metrics

@@ -5,13 +5,14 @@ from datetime import timedelta
 import pytest
 
 from kubefolio.claims import check_claims
-from kubefolio.claims.ledger import Claim, Ledger, Place
+from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.facts.base import Missing, Origin
 from kubefolio.facts.past.history import State, add_state, unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.measures.base import Bounds, Measure, Measurement, Windowed
 from kubefolio.measures.days import record_ranges
 from kubefolio.rendering.result_days import read_days
+from kubefolio.support.problems import Place
 from tests.scenarios.moments import NOW
 
 NOON = NOW.replace(hour=12)

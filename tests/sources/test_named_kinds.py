@@ -7,7 +7,6 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.completion import complete_from
 from kubefolio.collect.reading.fallback import fall_back
@@ -21,7 +20,9 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.support.conversion import convert
+from kubefolio.support.problems import ignore
 from kubefolio.support.text import TextError
+from tests.reports import add_texts
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart
 
@@ -62,7 +63,7 @@ BUNDLE = "bundle/cluster-resources"
 
 def read(sources, *kinds):
     told = []
-    return read_sources(sources, CATALOGUE, NOW, ignore, told.append, kinds=kinds), told
+    return read_sources(sources, CATALOGUE, NOW, ignore, add_texts(told), kinds=kinds), told
 
 
 def read_dump(folder, files, *kinds):
@@ -240,7 +241,7 @@ def test_the_cache_of_parsed_files_loses_the_objects_of_a_named_kind(tmp_path, m
 def test_a_snapshot_from_before_a_kind_was_named_says_so(tmp_path):
     saved, _ = read_dump(tmp_path, {"a.json": as_list(*BOTH)}, TOPICS)
     told = []
-    (meshes,) = select_named(saved, [f"meshes.{GROUP}"], told.append).named_kinds
+    (meshes,) = select_named(saved, [f"meshes.{GROUP}"], add_texts(told)).named_kinds
     assert meshes.counts.value.cause == "not-recorded"
     advice = "If a collector saves it, add the kind to its value 'kinds'. Or save it again: kubefolio snapshot"
     assert told == [f"kinds: the snapshot was saved without meshes ({GROUP}). {advice}"]
@@ -266,7 +267,7 @@ def test_each_of_several_clusters_has_its_own_answer(tmp_path):
     clusters |= {name: {"snapshot": str(tmp_path / f"{name}.json")} for name in ("old", "lost")}
     settings = convert({"edition": "private", "kinds": [TOPICS], "clusters": clusters}, Settings)
     told = []
-    edition = read_site(settings, NOW, warn=told.append, config_file=tmp_path / "mkdocs.yml")
+    edition = read_site(settings, NOW, report=add_texts(told), config_file=tmp_path / "mkdocs.yml")
     home, *others = (cluster.facts.named_kinds[0].counts.value for cluster in edition.clusters)
     assert home == (Counts(2, with_condition=1),)
     assert [missing.cause for missing in others] == ["not-dumped", "not-recorded", "failed"]

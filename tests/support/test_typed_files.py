@@ -124,7 +124,7 @@ def test_text_that_looks_like_a_number_stays_as_typed(ref):
 def test_broken_front_matter_is_a_warning_and_stops_a_project(page, message):
     pages = OwnPages([Source("projects/lab.md", "lab/", page)], lambda _path: None, str)
     (warning,) = pages.list_broken()
-    assert re.match(f"docs/projects/lab.md:{message}", warning)
+    assert re.match(f"docs/projects/lab.md:{message}", warning.text)
     with pytest.raises(PageError, match=f"lab.md:{message}"):
         pages.list_projects("projects/")
 

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from kubefolio.authoring.written import LEDGER, list_pages, read_written
-from kubefolio.claims import Place
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
 from kubefolio.support.errors import LedgerError
 from kubefolio.support.page_text import blank_code, blank_todos
+from kubefolio.support.problems import Place, Problem
 from kubefolio.support.text import line_at
 
 if TYPE_CHECKING:  # it imports the pages, which a collector doesn't need
@@ -49,9 +49,9 @@ def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None
 
 def judge_measured_applications(
     config_file: Path, ledger: str | None, measured: Mapping[str, Measurement], names: ApplicationNames
-) -> Iterator[tuple[Place, str]]:
-    """Yield the place and a message for each measure whose application is unknown or ambiguous."""
+) -> Iterator[Problem]:
+    """Yield a problem for each measure whose application is unknown or ambiguous."""
     for place, name in list_mentioned(config_file, ledger):
         parts = parse_measure_name(name)
         if name in measured and (problem := names.judge(parts.application, parts.cluster, needs_one=True)):
-            yield place, problem
+            yield problem.at(place)

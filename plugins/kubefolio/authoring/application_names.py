@@ -19,6 +19,7 @@ from kubefolio.privacy.aliases import KEY, if_public, is_hidden
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages.base import World
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.terminal import is_owners_terminal
 
 _WITHHELD = "hidden-bbbbbbb"
@@ -160,22 +161,23 @@ class ApplicationNames:
         named = cluster or written.rpartition("/")[0].partition("/")[0]
         return [spellers[named]] if named in spellers else list(spellers.values())
 
-    def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> str:
-        """Return what's wrong with a name, or nothing. One that can't be judged is kept for `describe_unmatched`."""
+    def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> Problem | None:
+        """Return what's wrong with a name, or None. One that can't be judged is kept for `describe_unmatched`."""
         if written == _WITHHELD:
-            return f"an entry {_LEFT_OUT}"
+            return Problem(Severity.FAULT, f"an entry {_LEFT_OUT}")
         pages = self.find(written, cluster)
         if needs_one and len(pages) > 1:
-            return self.filter.explain_namesakes(written, map(self._spell_alone, pages))
+            return Problem(Severity.FAULT, self.filter.explain_namesakes(written, map(self._spell_alone, pages)))
         if cluster and not pages and self.find_all(written):
-            return f"'{self.filter.mask(written)}' isn't in the cluster {cluster}. Name one cluster's applications here"
+            text = f"'{self.filter.mask(written)}' isn't in the cluster {cluster}"
+            return Problem(Severity.FAULT, text, remedy="Name one cluster's applications here")
         spellers = self._list_spellers(written, cluster)
         if self.is_wrong(written, cluster):
             return self.filter.explain_unknown_application(written, *(speller.index for speller in spellers))
         is_read = all(speller.index for speller in spellers)  # an unread source has its own warning
         if is_read and not self._is_known(written, cluster):
             self._unmatched.add(written)
-        return ""
+        return None
 
     def _spell_alone(self, page: NamedPage) -> str:
         spelling = spell_alone(self._get_index(page.cluster), page.application)

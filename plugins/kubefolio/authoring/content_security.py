@@ -10,10 +10,10 @@ from pathlib import Path
 from kubefolio.collect.policy import Policy
 from kubefolio.config.mkdocs_yml import locate_config
 from kubefolio.config.overrides import read_overrides
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.blocked import add_sources, trace_blocked
 from kubefolio.privacy.scripts import INLINE, Sources, render_policy_tag
+from kubefolio.support.problems import Problem, Severity
 
 _OPTION = "content_security_policy"
 _NAMED_FILES = 3

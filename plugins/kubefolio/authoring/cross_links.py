@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from markupsafe import Markup
 
@@ -21,6 +22,7 @@ from kubefolio.rendering.markdown_extension import Prose, folder_of
 from kubefolio.rendering.own_words import render_page_list
 from kubefolio.support.language import use_language
 from kubefolio.support.page_text import blank_code, blank_todos
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.text import line_at
 
 _SCHEME = "app:"
@@ -48,12 +50,12 @@ class CrossLinks:
         self.names = measured.open_names()
         self.notes = Notes(self._written, made, self.names, self._places, moved)
         self._notes_by_link = {link: note for note in self.notes.paths for link in (note, name_original(note))}
-        self.doubts: list[str] = []
+        self.doubts: list[Problem] = []
         """Unknown names that may not be meant for us, or that nothing shows. On their own, they stop no build."""
         if self.notes.has_shared_name:
-            self.doubts.append(_SHARED_NOTE)
+            self.doubts.append(Problem(Severity.ADVICE, _SHARED_NOTE))
         for problem in filter(None, map(self.names.judge, self._profile.everyday)):
-            self.doubts.append(f"portfolio.everyday: {problem}")
+            self.doubts.append(replace(problem, option="portfolio.everyday"))
         self.about = defaultdict[str, list[SiteFile]](list)
         """The owner's pages about an application, by the path of the application's page."""
         for page in written:
@@ -76,7 +78,7 @@ class CrossLinks:
                 # Outside of projects, another plugin may own this key.
                 told = self._prose.warnings if is_project else self.doubts
                 place = self._locate(path, rf"(?ms)^applications.*?(?<![\w-]){re.escape(name)}")[0]
-                told.append(f"{place}: {problem}")
+                told.append(problem.at(place))
         for name in list_shown_applications(text):
             yield from self.names.find(name)
         name = name_note(path)
@@ -106,12 +108,13 @@ class CrossLinks:
             return ""
         return "".join(page.groups(""))
 
-    def _locate(self, path: str, pattern: str) -> list[str]:
+    def _locate(self, path: str, pattern: str) -> list[Place]:
         """Return file and line of each match in a page; only the file if a macro or a snippet wrote the text."""
         source = self._name_source(path)
         file = f"docs/{self.names.mask_path(source) if path in self.notes.paths else source}"
         text = blank_code(blank_todos(self._written[path].content_string)) if path in self._written else ""
-        return [f"{file}:{line_at(text, match.end())}" for match in re.finditer(rf"{pattern}(?![\w-])", text)] or [file]
+        matches = re.finditer(rf"{pattern}(?![\w-])", text)
+        return [Place(file, line_at(text, match.end())) for match in matches] or [Place(file)]
 
     def render_list(self, path: str, address: str) -> Markup:
         """Return the links to the owner's pages about the application whose page has this path and address."""
@@ -158,7 +161,7 @@ class CrossLinks:
         if len(pages) == 1:
             return pages[0].path if pages[0].path in self._made else None
         if problem := self.names.judge(name, needs_one=True):
-            self._prose.warnings += [f"{place}: {problem}" for place in self._locate(path, re.escape(target))]
+            self._prose.warnings += map(problem.at, self._locate(path, re.escape(target)))
         return None
 
 

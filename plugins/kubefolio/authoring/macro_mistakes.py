@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 from jinja2 import Environment, TemplateSyntaxError
@@ -12,6 +13,7 @@ from kubefolio.authoring.page_files import read_leniently
 from kubefolio.config.mkdocs_yml import list_plugins, read_config
 from kubefolio.rendering.macros.pasted_code import uses_our_names
 from kubefolio.support.page_text import blank_code
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.text import line_at
 
 _QUOTED = re.compile(r"(?<!\w)'([^']+)'|has no element -?(\d+)")
@@ -19,33 +21,35 @@ _LACKING = re.compile(r"it needs a (\w+)")
 _RAW = "If this isn't a macro, put it between {% raw %} and {% endraw %}"
 
 
-def describe_macro_mistake(config_file: Path, page: str, problem: str) -> str:
-    """Return `file:line: problem` for a page of a site; without the line if the problem doesn't show which."""
-    return list_macro_mistakes(config_file, page, problem)[0]
+def describe_macro_mistake(config_file: Path, page: str, text: str) -> Problem:
+    """Return the problem for what Jinja says of a page; without a line if its words don't show which."""
+    return place_macro_mistake(config_file, page, Problem(Severity.ERROR, text))[0]
 
 
-def list_macro_mistakes(config_file: Path, page: str, problem: str) -> list[str]:
-    """Return such a message for each macro of the page that has the problem."""
+def place_macro_mistake(config_file: Path, page: str, mistake: Problem) -> list[Problem]:
+    """Return a mistake once for each macro of the page that has it, with that macro's line."""
     docs = find_published_folders(config_file)[0]
     file = docs / page
-    name = f"{docs.name}/{page}"
     text = file.read_text("utf-8", "replace") if file.is_file() else ""
+    words = mistake.sentences
+    in_page = mistake.at(Place(f"{docs.name}/{page}"))
+    in_code = replace(in_page, message=words.rstrip("."), remedy=_RAW)
     environment = _make_environment(config_file)
     own_text = _blank_pasted(text, environment)
     for source in (own_text, text):
         try:
             environment.parse(source)
         except TemplateSyntaxError as error:
-            if str(error.message) in problem:
-                return [f"{name}:{error.lineno}: {problem.rstrip('.')}. {_RAW}"]
-    macros = _find_macros(text, problem, environment) or _find_macros(own_text, problem, environment)
+            if str(error.message) in words:
+                return [replace(in_code, line=error.lineno)]
+    macros = _find_macros(text, words, environment) or _find_macros(own_text, words, environment)
     prose = blank_code(text)
     if in_prose := [macro for macro in macros if prose[macro.start()] != " "]:
-        return [f"{name}:{line_at(text, macro.start())}: {problem}" for macro in in_prose]
+        return [replace(in_page, line=line_at(text, macro.start())) for macro in in_prose]
     if macros:
         likely = max(macros, key=lambda macro: uses_our_names(macro[0]))
-        return [f"{name}:{line_at(text, likely.start())}: {problem.rstrip('.')}. {_RAW}"]
-    return [f"{name}: {problem}"]
+        return [replace(in_code, line=line_at(text, likely.start()))]
+    return [in_page]
 
 
 def _make_environment(config_file: Path) -> Environment:

@@ -12,7 +12,7 @@ from markupsafe import Markup
 
 from kubefolio.authoring.content_security import render_preview_policy
 from kubefolio.authoring.cross_links import CrossLinks
-from kubefolio.authoring.macro_mistakes import describe_macro_mistake, list_macro_mistakes, locate_in_page
+from kubefolio.authoring.macro_mistakes import describe_macro_mistake, locate_in_page, place_macro_mistake
 from kubefolio.authoring.page_macros import may_own_macros_read_facts
 from kubefolio.authoring.reference_blocks import BLOCKS, ReferenceBlocks
 from kubefolio.authoring.stories import OwnPages, SiteFile
@@ -21,7 +21,6 @@ from kubefolio.claims import Ledger, check_claims
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.policy import Policy
 from kubefolio.pipeline.steps import MeasuredSite
-from kubefolio.privacy.findings import Place
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.links import APPLICATIONS, DATA, EVIDENCE, Places
 from kubefolio.rendering.components.notice import Site, frame_page
@@ -36,8 +35,9 @@ from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.support.errors import KubefolioError, PageError
 from kubefolio.support.language import use_language
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.problems import Place, Problem, Severity
 
-EITHER_WAY = (
+_EITHER_WAY = (
     "this code may be a macro or another program's template. Put what isn't a macro between {% raw %} and "
     "{% endraw %}. For a macro, set its variables and keep its comments outside the code"
 )
@@ -105,7 +105,7 @@ def _lay_out(build: Build, path: str, html: str, page: str) -> str:
     """Return the HTML of a project, an incident or the CV, laid out from its parts."""
     if not build.portfolio.is_laid_out(path):
         return html
-    return _adapt(build, build.portfolio.lay_out(path, html, page, build.prose.warnings.append), page)
+    return _adapt(build, build.portfolio.lay_out(path, html, page, build.prose.warnings.extend), page)
 
 
 def _relink(build: Build, markdown: str, path: str, address: str | None) -> str:
@@ -138,7 +138,7 @@ def list_macros(build: Build, page: Callable[[], str], path: Callable[[], str]) 
         first, *others = (locate_in_page(build.left_out.docs / path(), source, position) for position in positions)
         place = Place(f"docs/{build.links.names.mask_path(path())}", first)
         more = f". Likewise at line {', '.join(map(str, others))}" if any(others) else ""
-        build.prose.advice.append(f"{place}: {EITHER_WAY}{more}")
+        build.prose.advice.append(Problem(Severity.ADVICE, f"{_EITHER_WAY}{more}", *place, cause="ambiguous-macro"))
 
     return {"measure": measure, "claim": claim, "portfolio": portfolio, DOUBT_MACRO: doubt}
 
@@ -146,11 +146,12 @@ def list_macros(build: Build, page: Callable[[], str], path: Callable[[], str]) 
 def _render_block(build: Build, name: str, options: dict[str, Any], page: str, path: str) -> Markup:
     """Return a block of `portfolio()` for the page with this address and path."""
 
-    def warn(problem: str) -> None:
-        build.prose.warnings.extend(list_macro_mistakes(build.config_file, path, problem))
+    def report(mistakes: Iterable[Problem]) -> None:
+        for mistake in mistakes:
+            build.prose.warnings += place_macro_mistake(build.config_file, path, mistake)
 
     if name in BLOCKS or "." in str(name):  # only the name of a kind has a dot
-        return build.reference.render(name, options, page, warn)
+        return build.reference.render(name, options, page, report)
     portfolio = replace(build.portfolio, current_file=path)
     view = options.pop("view", "")
     applications = options.pop("applications", ())
@@ -164,7 +165,7 @@ def _draw(build: Build, portfolio: Portfolio, view: str, applications: str | Ite
     """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
     names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
     for problem in filter(None, map(build.links.names.judge, names)):
-        build.prose.warnings.append(describe_macro_mistake(build.config_file, portfolio.current_file, problem))
+        build.prose.warnings.append(place_macro_mistake(build.config_file, portfolio.current_file, problem)[0])
     diagram = portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
     return diagram + build.reference.render_unknown(names) if names else diagram
 

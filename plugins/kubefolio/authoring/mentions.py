@@ -8,9 +8,10 @@ from msgspec import structs
 
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.collect.edition import Edition
-from kubefolio.privacy.findings import Leak, Mention, Place
+from kubefolio.privacy.findings import Leak, Mention
 from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
+from kubefolio.support.problems import Place
 
 HAS_UNAPPROVED = "has a name that generated pages keep private"
 TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"

@@ -8,6 +8,7 @@ from kubefolio.authoring.page_files import name_original
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, NOTES, Places
 from kubefolio.rendering.markdown_extension import folder_of
+from kubefolio.support.problems import Place, Problem
 
 Moved = Mapping[str, Sequence[str]]
 """The paths of its successors, by the path of an application's page that's gone."""
@@ -24,7 +25,7 @@ class Notes:
         """The path of its note, by the path of a generated page."""
         self.paths = set[str]()
         """All notes, also those that no page shows."""
-        self.mistakes: list[str] = []
+        self.mistakes: list[Problem] = []
         self.has_shared_name = False
         """Whether a note's name means both a published and an unpublished application."""
         for path in sorted(written):
@@ -53,7 +54,7 @@ class Notes:
                 self.by_page[page] = path
         self.has_shared_name |= names.needs_key(name)
         if not pages and (problem := names.judge(name)):
-            self.mistakes.append(f"docs/{names.mask_path(path)}: {problem}")
+            self.mistakes.append(problem.at(Place(f"docs/{names.mask_path(path)}")))
 
     def _attach_by_place(self, path: str, names: ApplicationNames, places: Places) -> None:
         """Show `apps/NAMESPACE/NAME.md` as a note too. It stays a page, whose address would reveal an alias."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from markupsafe import Markup
@@ -22,23 +22,23 @@ from kubefolio.rendering.reference.shown import has_lists, list_listings, list_t
 from kubefolio.rendering.reference.table import HtmlTable
 from kubefolio.support.errors import PageError
 from kubefolio.support.language import tr, use_language
-from kubefolio.support.spelling import suggest
+from kubefolio.support.problems import Problem, ReportProblems, Severity
+from kubefolio.support.spelling import find_closest, suggest
 
 BLOCKS = ("application", *LISTINGS)
 _HOW_TO_PUBLISH = (
     "blocks only show what the public site has elsewhere. For the whole lists, add 'reference: publish' to public.yml"
 )
 _NEVER_PUBLIC = "only the private site lists the objects of a named kind. Move its block to a private page"
-_Warn = Callable[[str], None]
 
 
 class ReferenceBlocks:
     """Renders those blocks for one build. A name that the cluster lacks is a warning, so a renaming freezes no site."""
 
-    def __init__(self, measured: MeasuredSite, advise: _Warn, names: ApplicationNames | None = None) -> None:
+    def __init__(self, measured: MeasuredSite, report: ReportProblems, names: ApplicationNames | None = None) -> None:
         self._measured = measured
         self._names = names or measured.open_names()
-        self._advise = advise
+        self._report = report
 
     @cached_property
     def _worlds(self) -> Mapping[str, World]:
@@ -47,7 +47,7 @@ class ReferenceBlocks:
         clusters = {cluster.name: cluster for cluster in (measured.subject, *measured.edition.clusters)}
         return {name: world_of(cluster, measured.site, NO_CLAIMS, {}) for name, cluster in clusters.items()}
 
-    def render(self, block: str, options: Mapping[str, object], page: str, warn: _Warn) -> Markup:
+    def render(self, block: str, options: Mapping[str, object], page: str, report: ReportProblems) -> Markup:
         """Return a block for the page at this URL, or raise PageError if no cluster could answer its options."""
         is_list = block != "application"
         is_kind = block not in BLOCKS
@@ -67,15 +67,15 @@ class ReferenceBlocks:
             raise PageError('it needs a name, as in portfolio("application", name="wiki")')
         world = self._choose_world(str(options.get("cluster") or ""), names, block)
         if is_kind:
-            columns = self._choose_columns(world, block, columns, warn)
+            columns = self._choose_columns(world, block, columns, report)
         elif not has_lists(world):
-            self._advise(_HOW_TO_PUBLISH)
+            self._report([Problem(Severity.ADVICE, _HOW_TO_PUBLISH)])
         with use_language(world.site.language):
             if names and isinstance(world.applications, Missing):
                 return frame_tables((), [tr("The applications couldn't be read.")])
-            chosen = self._find_applications(world, names, warn)
+            chosen = self._find_applications(world, names, report)
             unknown = list(self._describe_unknown(world, names, namespaces)) if world.site.is_private else []
-            namespaces = [self._find_namespace(world, namespace, warn) for namespace in namespaces]
+            namespaces = [self._find_namespace(world, namespace, report) for namespace in namespaces]
             if is_list:
                 of = chosen if names else None
                 return _render_list(world, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
@@ -88,12 +88,12 @@ class ReferenceBlocks:
             problem = suggest("kind", name, kinds)
             raise PageError(problem if problem.endswith("?") else f"{problem}. Add it to 'kinds' in mkdocs.yml")
 
-    def _choose_columns(self, world: World, key: str, columns: Sequence[str], warn: _Warn) -> list[str]:
+    def _choose_columns(self, world: World, key: str, columns: Sequence[str], report: ReportProblems) -> list[str]:
         """Return those of the columns that a named kind has. An upgrade of its CRD may remove one, which only warns."""
         listings = list_listings(world)
         if key not in listings:
             if not world.site.is_private:
-                self._advise(_NEVER_PUBLIC)
+                self._report([Problem(Severity.ADVICE, _NEVER_PUBLIC)])
             return []
         kind = listings[key].named_kind
         known = list_titles(key, listings)
@@ -102,7 +102,7 @@ class ReferenceBlocks:
             try:
                 _check_known("column", [column], known)
             except PageError as error:
-                warn(f"{key}: {error}")
+                report([Problem(Severity.FAULT, f"{key}: {error}")])
         return [column for column in chosen if column in known]
 
     def render_unknown(self, names: Sequence[str]) -> Markup:
@@ -138,23 +138,26 @@ class ReferenceBlocks:
         first = next((name for name in self._worlds if name in homes), self._measured.subject.name)
         return self._worlds[first]
 
-    def _find_applications(self, world: World, names: Sequence[str], warn: _Warn) -> list[Application]:
+    def _find_applications(self, world: World, names: Sequence[str], report: ReportProblems) -> list[Application]:
         """Return a cluster's applications with these names, and warn of each name that's wrong."""
         speller = self._measured.edition.spellers[world.site.cluster]
         chosen: list[Application] = []
         for name in names:
             chosen += world.by_name.get(speller.refer(name), ())
             if problem := self._names.judge(name, world.site.cluster):
-                warn(problem)
+                report([problem])
         return chosen
 
-    def _find_namespace(self, world: World, written: str, warn: _Warn) -> str:
+    def _find_namespace(self, world: World, written: str, report: ReportProblems) -> str:
         """Return a namespace as this edition has it, and warn if it's neither known nor hidden."""
         speller = self._measured.edition.spellers[world.site.cluster]
         known = _list_namespaces(world)
         if self._is_wrong_namespace(world, written):
-            problem = suggest("namespace", self._names.filter.mask(written), filter(if_public, known))
-            warn(problem if problem.endswith("?") else f"{problem}. Correct it, or remove the block")
+            masked = self._names.filter.mask(written)
+            likely = find_closest(masked, filter(if_public, known))
+            remedy = f"Did you mean '{likely}'?" if likely else "Correct it, or remove the block"
+            text = f"unknown namespace '{masked[:80]}'"
+            report([Problem(Severity.FAULT, text, remedy=remedy, cause="unknown-name", subject=masked)])
         return speller.refer_to_namespace(written, known)
 
     def _is_wrong_namespace(self, world: World, written: str) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
@@ -19,6 +20,7 @@ from kubefolio.rendering.portfolio.projects import UNPUBLISHED, PageLink, Projec
 from kubefolio.rendering.portfolio.written import is_blank
 from kubefolio.support.errors import PageError
 from kubefolio.support.front_matter import find_front_mistakes, parse_front_matter
+from kubefolio.support.problems import Problem, Severity
 
 T = TypeVar("T")
 
@@ -128,15 +130,15 @@ class OwnPages:
         incidents = self._parse_all(folder, parse_incident)
         return tuple(sorted(incidents, key=lambda incident: incident.day, reverse=True))
 
-    def list_broken(self) -> Iterator[str]:
+    def list_broken(self) -> Iterator[Problem]:
         """Yield a warning for each page whose front matter can't be read."""
         for page in self._pages:
             for problem in self._describe_broken(page):
-                yield f"{problem}. Until then, the front matter is shown as text"
+                yield replace(problem, remedy="Until then, the front matter is shown as text")
 
-    def _describe_broken(self, page: SiteFile) -> list[str]:
+    def _describe_broken(self, page: SiteFile) -> list[Problem]:
         mistakes = () if self._fronts[page.src_uri] else find_front_mistakes(page.content_string)
-        return [f"docs/{page.src_uri}:{line}: {text}" for line, text in mistakes]
+        return [Problem(Severity.ERROR, text, f"docs/{page.src_uri}", line) for line, text in mistakes]
 
     def _parse_all(self, folder: str, parse: Callable[..., T]) -> list[T]:
         """Return the pages of a folder as projects or incidents, or raise a PageError with the mistakes of all."""
@@ -150,9 +152,9 @@ class OwnPages:
             try:
                 stories.append(parse(page.src_uri, page.url, front, node))
             except PageError as error:
-                problems.append(str(error))
+                problems += error.problems
         if problems:
-            raise PageError("\n".join(problems))
+            raise PageError(*problems)
         return stories
 
     def _list_below(self, folder: str) -> Iterator[tuple[SiteFile, dict[str, Any]]]:

@@ -11,6 +11,7 @@ from kubefolio.authoring.own_texts import SNIPPET, read_own_files
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.rendering.mentions import NOT_PROSE
 from kubefolio.support.page_text import FRONT_MATTER, blank_code
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.text import line_at
 
 _SCHEME = r"(?i:claim|measure)s?:(?: |%20)*[\w./@-]+"
@@ -27,8 +28,8 @@ _OUTSIDE_PAGES = (
 )
 
 
-def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
-    """Yield file, line and advice for each piece of source text in the pages of a built site."""
+def find_unchecked(site: Path, config_file: Path) -> Iterator[Problem]:
+    """Yield a fault with advice for each piece of source text in the pages of a built site."""
     texts: dict[str, str] = {}
     reported = set()
     for page in list_pages(site):
@@ -44,23 +45,23 @@ def find_unchecked(site: Path, config_file: Path) -> Iterator[str]:
             texts = texts or dict(read_own_files(config_file))
             if place := _locate(_list_spellings(left), str(page), texts):
                 advice = _advise(left, place, texts)
-                yield f"{place}: {typed} is published as you typed it, and isn't checked. {advice}"
+                text = f"{typed} is published as you typed it, and isn't checked"
+                yield Problem(Severity.FAULT, text, *place, remedy=advice)
 
 
-def _is_front_matter(place: str, texts: Mapping[str, str]) -> bool:
-    path, _, line = place.rpartition(":")
-    front = FRONT_MATTER.match(texts.get(path, ""))
-    return front is not None and int(line) <= front[0].count("\n")
+def _is_front_matter(place: Place, texts: Mapping[str, str]) -> bool:
+    front = FRONT_MATTER.match(texts.get(place.file, ""))
+    return front is not None and place.line <= front[0].count("\n")
 
 
-def _is_page(place: str, texts: Mapping[str, str]) -> bool:
+def _is_page(place: Place, texts: Mapping[str, str]) -> bool:
     """Return whether a place is in one of the owner's Markdown files that no other one includes."""
-    path = place.rpartition(":")[0]
+    path = place.file
     snippets = (snippet for text in texts.values() for snippet in SNIPPET.findall(text))
     return path.endswith(".md") and not any(f"/{path}".endswith(f"/{Path(name).as_posix()}") for name in snippets)
 
 
-def _advise(left: re.Match[str], place: str, texts: Mapping[str, str]) -> str:
+def _advise(left: re.Match[str], place: Place, texts: Mapping[str, str]) -> str:
     if left["macro"] and _is_front_matter(place, texts):
         return _IN_FRONT_MATTER
     if "portfolio" in (left["macro"] or ""):
@@ -81,8 +82,8 @@ def _list_spellings(left: re.Match[str]) -> list[str]:
     return [html.unescape(left[0]), left["link"] or left["macro"].partition("&")[0]]
 
 
-def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> str:
-    """Return the owner's file and line, else the built page. Empty for an example: menus show code without its tags."""
+def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> Place | None:
+    """Return the owner's file and line, else the built page. None for an example: menus show code without its tags."""
     stem = page.removesuffix(".html")
     endings = (f"/{stem}.md", f"/{stem.removesuffix('/index')}.md")
     paths = sorted(texts, key=lambda path: (not path.endswith(endings), len(path)))
@@ -91,7 +92,7 @@ def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> str:
         for path in holders:
             position = blank_code(texts[path]).find(spelling)
             if position >= 0:
-                return f"{path}:{line_at(texts[path], position)}"
+                return Place(path, line_at(texts[path], position))
         if holders:
-            return ""
-    return page
+            return None
+    return Place(page)

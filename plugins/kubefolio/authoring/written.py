@@ -27,6 +27,7 @@ from kubefolio.support.errors import LedgerError
 from kubefolio.support.front_matter import find_title, parse_front_matter
 from kubefolio.support.language import ENGLISH
 from kubefolio.support.page_text import FRONT_MATTER, blank_todos
+from kubefolio.support.problems import Problem
 from kubefolio.support.text import TextError, decode, decode_page, naming
 from kubefolio.support.yaml_nodes import construct
 
@@ -171,15 +172,15 @@ def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path], language:
     if file.is_file():
         paths.insert(0, file)
     claims = Ledger()
-    problems = []
+    problems: list[Problem] = []
     for path in paths:
         parse = parse_ledger if path is file else partial(_parse_page_and_results, language=language)
         try:
             claims += parse(read_written(path), _name(path, base))
         except LedgerError as error:
-            problems.append(str(error))
+            problems += error.problems
     if problems:
-        raise LedgerError("\n".join(problems))
+        raise LedgerError(*problems)
     return claims
 
 

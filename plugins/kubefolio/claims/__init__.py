@@ -10,7 +10,7 @@ Terms:
   measure, and a *result* is one that comes from a row of a page's table of results.
 - The *outcomes* `holds`, `fails`, `cannot-tell` and `stated` are "met", "missed", "can't tell" and "my word" on a page.
 - A `Verdict` here is a claim with its outcome. It has nothing to do with `model.verdict`.
-- A `Place` is the file and line where the owner wrote a claim. `taken` is the measurement that it was compared with.
+- `taken` is the measurement that a claim was compared with.
 
 Rules for callers:
 
@@ -21,6 +21,6 @@ Rules for callers:
 """
 
 from kubefolio.claims.check import Outcome, Verdict, check_claims
-from kubefolio.claims.ledger import NO_CLAIMS, Claim, Ledger, Place, parse_ledger, parse_page
+from kubefolio.claims.ledger import NO_CLAIMS, Claim, Ledger, parse_ledger, parse_page
 
-__all__ = ["NO_CLAIMS", "Claim", "Ledger", "Outcome", "Place", "Verdict", "check_claims", "parse_ledger", "parse_page"]
+__all__ = ["NO_CLAIMS", "Claim", "Ledger", "Outcome", "Verdict", "check_claims", "parse_ledger", "parse_page"]

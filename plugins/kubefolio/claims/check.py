@@ -75,7 +75,7 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[V
     A row of results is judged on an older snapshot as it was then.
     """
     claims = [_settle(claim, measured) for claim in ledger.claims]
-    refuse(problem for claim in claims for problem in _find_problems(claim, measured))
+    refuse((claim.place, mistake) for claim in claims for mistake in _find_mistakes(claim, measured))
     return tuple(_mind_rounding(_judge(claim, measured)) for claim in claims)
 
 
@@ -120,21 +120,21 @@ def _add_window(name: str, window: str) -> str:
     return str(parts._replace(id=f"{parts.id}.{window}"))
 
 
-def _find_problems(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[str]:
+def _find_mistakes(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[str]:
     if claim.stated:
         return
     part_name, total_name = split_total(claim.measure)
     taken = find_measure(claim, measured)
     total = _find_total(claim, measured)
     if taken is None or (total_name in claim.shown_names and total is None):
-        yield f"{claim.place}: {explain_unknown(total_name if taken else part_name, measured)}"
+        yield explain_unknown(total_name if taken else part_name, measured)
         return
     if claim.window and _add_window(part_name, claim.window) not in measured and not taken.measure.window:
-        yield f"{claim.place}: {claim.id}: '{part_name}' has no time window. Remove 'window'"
+        yield f"{claim.id}: '{part_name}' has no time window. Remove 'window'"
     try:
         _check_expectation(claim, taken, measured)
     except ValueError as error:
-        yield f"{claim.place}: {_name_for_owner(claim, taken)}: {error}"
+        yield f"{_name_for_owner(claim, taken)}: {error}"
 
 
 def _name_for_owner(claim: Claim, taken: Measurement | None) -> str:
@@ -309,10 +309,11 @@ def describe_other_numbers(numbers: Iterable[str], claim: Claim) -> str:
 
 
 def describe(verdict: Verdict) -> str:
+    """Return how the check of a claim has ended, for its owner."""
     claim = verdict.claim
     taken = verdict.taken
     kind = "target" if claim.is_target else "claim"
-    head = f"{claim.place}: {'result' if claim.is_result else kind} '{_name_for_owner(claim, taken)}'"
+    head = f"{'result' if claim.is_result else kind} '{_name_for_owner(claim, taken)}'"
     if taken is None:
         return f"{head} is stated: {verdict.reason}"
     if verdict.outcome == "cannot-tell":

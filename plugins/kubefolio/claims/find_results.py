@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from pathlib import PurePosixPath
 
 from kubefolio.claims.context import NO_MEASURE, find_titles, has_words
-from kubefolio.claims.ledger import Place
 from kubefolio.claims.results import (
     MY_WORD,
     Cell,
@@ -21,6 +20,7 @@ from kubefolio.claims.results import (
 from kubefolio.claims.vocabulary import CLUSTER, OTHER_SYSTEM
 from kubefolio.support.frozen import frozen
 from kubefolio.support.page_text import blank_code
+from kubefolio.support.problems import Place
 from kubefolio.support.text import line_at
 
 _VALUE = r"^(actual|current|value|results?|measured|achieved|today|now|after|valor|resultado|medido|real|hoy|después)"

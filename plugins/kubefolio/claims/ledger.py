@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, fields, replace
+from dataclasses import fields, replace
 from typing import Any, Literal
 
 import yaml
@@ -17,21 +17,12 @@ from kubefolio.support.front_matter import find_misspelt, parse_front_matter
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import ENGLISH, current_language, tr_known
 from kubefolio.support.page_text import blank_code_blocks
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.spelling import spell_duration, suggest
 from kubefolio.support.text import Mistake, TextError, naming
 from kubefolio.support.yaml_nodes import child, explain_comma, find_repeated, line_of, list_pairs, parse_yaml
 
-Severity = Literal["fail", "warn"]
-
-
-@dataclass(frozen=True, order=True)
-class Place:
-    file: str
-    """Relative to the site's folder."""
-    line: int
-
-    def __str__(self) -> str:
-        return f"{self.file}:{self.line}"
+ClaimSeverity = Literal["fail", "warn"]
 
 
 @frozen
@@ -61,7 +52,7 @@ class Claim:
     """How much the value may differ."""
     owner: str = ""
     """Who's responsible for the claim."""
-    severity: Severity = "fail"
+    severity: ClaimSeverity = "fail"
     stated: str = ""
     """Why it can't be checked."""
     is_target: bool = False
@@ -123,10 +114,7 @@ class Ledger:
         joined = (*self.claims, *other.claims)
         first: dict[str, Claim] = {}
         again = [claim for claim in joined if first.setdefault(claim.id, claim) is not claim]
-        refuse(
-            f"{duplicate.place}: the id '{duplicate.id}' is taken, see {first[duplicate.id].place}"
-            for duplicate in again
-        )
+        refuse((claim.place, f"the id '{claim.id}' is taken, see {first[claim.id].place}") for claim in again)
         return Ledger(joined)
 
     def about(self, cluster: str) -> Ledger:
@@ -143,10 +131,11 @@ class Ledger:
 NO_CLAIMS = Ledger()
 
 
-def refuse(problems: Iterable[str]) -> None:
-    lines = list(problems)
-    if lines:
-        raise LedgerError("\n".join(lines))
+def refuse(mistakes: Iterable[tuple[Place, str]]) -> None:
+    """Raise a LedgerError with these mistakes, each at its place, if there are any."""
+    problems = [Problem(Severity.ERROR, text, *place) for place, text in mistakes]
+    if problems:
+        raise LedgerError(*problems)
 
 
 def parse_ledger(text: str, file: str) -> Ledger:

@@ -10,11 +10,12 @@ from dataclasses import replace
 from itertools import pairwise, takewhile
 
 from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
-from kubefolio.claims.ledger import Claim, Ledger, Place, TypedTarget, refuse, spell_measure_name
+from kubefolio.claims.ledger import Claim, Ledger, TypedTarget, refuse, spell_measure_name
 from kubefolio.claims.totals import advise_all
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import ENGLISH, mark
 from kubefolio.support.page_text import blank_code
+from kubefolio.support.problems import Place
 from kubefolio.support.text import line_at
 
 MY_WORD = "mine"
@@ -178,7 +179,7 @@ def parse_results(text: str, file: str, language: str = ENGLISH) -> Ledger:
                 mistakes.append((place, f"{strip_markup(row[0].text)}: {error}"))
     advice = "a link to a result belongs in the column of values of a Markdown table, once in a row"
     mistakes += [(Place(file, line_at(text, position)), f"{advice}. Elsewhere, link to measure:") for position in stray]
-    refuse(f"{place}: {mistake}" for place, mistake in sorted(mistakes))
+    refuse(sorted(mistakes))
     return Ledger(tuple(claims))
 
 

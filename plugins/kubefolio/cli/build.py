@@ -16,7 +16,6 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, count, show, show_error, working
-from kubefolio.collect.callbacks import Takeover
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.collect.reading.losses import refuse_worse_site
@@ -24,7 +23,6 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
-from kubefolio.facts.problems import SourceProblem
 from kubefolio.pipeline.content import Content
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.pipeline.rules import ONLINE_ALREADY, judge_empty, list_blockers, qualify_scan
@@ -123,7 +121,7 @@ def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
     before = read_record(folder)
     policy = Policy(accepts_loss=accepts_loss, readable_before=before.readable, ids_before=before.cluster_ids)
     refuse_worse_site(site.edition.clusters, policy)
-    show([*site.problems, *(Finding("warning", problem.text) for problem in judge_empty(site.edition))], err=True)
+    show([Finding.of(problem, "warning") for problem in (*site.problems, *judge_empty(site.edition))], err=True)
     files = site.render(folder)
     if site.settings.edition == "private":
         exclude_from_git(folder)
@@ -161,12 +159,12 @@ def _saying_that_it_stopped(content: Content) -> Iterator[None]:
     except SettingsError:  # the build hasn't begun, and the message ends with what to type
         raise
     except KubefolioError as error:
-        causes = [text for text in content.log.list_warnings() if isinstance(text, SourceProblem | Takeover)]
-        show([Finding("warning", cause) for cause in causes if cause not in str(error)], err=True)
+        causes = [problem for problem in content.log.list_warnings() if problem.source or problem.cause == "takeover"]
+        show([Finding.of(cause, "warning") for cause in causes if cause not in error.problems], err=True)
         code = show_error(error)
         step = "Correct what's marked above, and build again"
         is_only_strict = not list_blockers(content.log.reported, replace(content.policy, is_strict=False))
-        if is_only_strict and str(error).splitlines() == list_blockers(content.log.reported, content.policy):
+        if is_only_strict and list(error.problems) == list_blockers(content.log.reported, content.policy):
             step += ", or go on in spite of it with --no-strict"
         click.echo(f"\n  The build stopped, and changed nothing. {step}.", err=True)
         click.get_current_context().exit(code)

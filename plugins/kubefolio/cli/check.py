@@ -26,7 +26,7 @@ from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, name_cluster, sum_up
+from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, sum_up
 from kubefolio.pipeline.rules import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER, qualify_scan
 from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
@@ -34,6 +34,7 @@ from kubefolio.privacy.gate import SHOWN, Report
 from kubefolio.privacy.known import ORDER
 from kubefolio.publish.leftover import describe_private_leftover
 from kubefolio.support.front_matter import find_front_mistakes
+from kubefolio.support.problems import Problem, Severity
 
 
 @click.command("check")
@@ -116,21 +117,14 @@ def _describe_sources(site: OwnSite) -> Iterator[Finding]:
     """
     clusters = site.edition.clusters
     clusters_with_outage = tuple(cluster for cluster in clusters if _has_outage(cluster.facts))
-    outage_messages = list_site_problems(replace(site.edition, clusters=clusters_with_outage))
-    for warning in site.problems:
-        if is_for_doctor(warning.text):  # it only adds the API server's address to a failure that has a line already
-            continue
-        if warning.text in outage_messages:
-            yield replace(warning, level="unverified")
-        else:
-            yield warning
+    outages = list_site_problems(replace(site.edition, clusters=clusters_with_outage))
+    for problem in site.problems:
+        if not is_for_doctor(problem):  # which only adds the API server's address to a failure that has a line already
+            yield Finding.of(problem, "unverified" if problem in outages else "warning")
 
     for cluster in clusters:
         if is_locked_out(cluster.facts):  # the API server answers, but refuses every list
-            text = NOTHING_LISTED
-            if cluster.name:  # clusters only have names if the site has several
-                text = name_cluster(cluster.name, text)
-            yield Finding("unverified", text)
+            yield Finding.of(Problem(Severity.FAULT, NOTHING_LISTED, cluster=cluster.name), "unverified")
 
     if any("kubernetes" in failed_sources(cluster.facts) for cluster in clusters):
         how_to_use_snapshot = WITHOUT_ONE_CLUSTER if site.settings.clusters else WITHOUT_CLUSTER

@@ -94,8 +94,8 @@ def _find_unknown_applications(site: OwnSite) -> Iterator[Finding]:
     """
     application_names = site.measured.open_names()
     mistakes = judge_measured_applications(CONFIG, site.settings.claims, site.prose.measured, application_names)
-    for location, message in mistakes:
-        yield Finding("error", message, "Claims", location.file, location.line)
+    for mistake in mistakes:
+        yield Finding.of(mistake, "error", "Claims")
     for message in application_names.describe_unmatched():  # the names that the loop above couldn't look up
         yield Finding("warning", message, "Claims")
 

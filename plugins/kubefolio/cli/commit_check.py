@@ -19,8 +19,7 @@ from kubefolio.cli.deploy.way import read_mode
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
-from kubefolio.cli.terminal.output import Finding, parse_error, shorten, working
-from kubefolio.collect.callbacks import Remark, ignore
+from kubefolio.cli.terminal.output import Finding, shorten, working
 from kubefolio.collect.edition import list_scan_names
 from kubefolio.collect.reading.collected import has_snapshot
 from kubefolio.collect.reading.last_data import list_last_data
@@ -36,13 +35,14 @@ from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of, fields_of, readings
 from kubefolio.facts.fleet import unread
-from kubefolio.facts.problems import is_failure, name_cluster
+from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import CATALOGUE
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.reach import find_obstacles, identify_cluster
 from kubefolio.support.files import write_whole
+from kubefolio.support.problems import Severity, ignore
 
 _PATIENCE_S = 4.5
 """With the half second that late attempts get to end, a commit waits for five seconds."""
@@ -70,7 +70,7 @@ class CommittedSite(OwnSite):
             self.settings = _use_snapshots(given, files)
             super().read()
         self.settings = given
-        self.problems = tuple(problem for problem in self.problems if not isinstance(problem.text, Remark))
+        self.problems = tuple(problem for problem in self.problems if problem.severity > Severity.NOTE)
         if self.edition.names and not self.edition.facts.example:
             self._add_present_names({name: clusters[name] for name in saved})
 
@@ -121,7 +121,7 @@ class CommittedSite(OwnSite):
         has_no_names = self.edition.names_known == "none"
         for name, failure in self._reader.failures.items():
             text = failure if has_no_names else f"{failure}, so names that are newer than {_EARLIER} weren't looked for"
-            judged.append(Finding("warning", name_cluster(name, text) if name else text, "Names"))
+            judged.append(Finding("warning", f"{name}: {text}" if name else text, "Names"))
         if self.edition.names.private_aliases and self._reader.has_live_sources:  # only the key tells which they are
             judged += examine_key(self.settings)
         if has_no_names and self._reader.has_live_sources:
@@ -136,7 +136,7 @@ class CommittedSite(OwnSite):
                 if Path(file).is_relative_to(docs):
                     write_whole(Path(folder, f"{Path(file).relative_to(docs)}.txt"), text.encode())
             for finding in self.scan(Path(folder), ()).findings:
-                yield replace(parse_error(str(finding)), area="Pages")
+                yield Finding.of(finding.problem, "error", "Pages")
 
 
 class _ClusterReader:

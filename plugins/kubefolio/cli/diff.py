@@ -17,7 +17,6 @@ import msgspec
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
-from kubefolio.collect.callbacks import Warn, ignore
 from kubefolio.collect.edition import make_redactor, write_aliases
 from kubefolio.collect.read import choose_name_filter, collect, read_example
 from kubefolio.collect.reading.collected import open_newest
@@ -53,6 +52,7 @@ from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.support.errors import LockedSnapshotError, SettingsError, SnapshotError, SourceError
+from kubefolio.support.problems import Problem, ReportProblems, ignore
 from kubefolio.support.programs import run
 from kubefolio.support.terminal import plain
 from kubefolio.support.versions import find_direction
@@ -301,8 +301,8 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
         hint = f"The one before is from {last}." if last else f"The first is from {min(days)}." if days else ""
         raise SnapshotError(f"No snapshot from {name}. {hint or 'Save one: kubefolio snapshot'}")
     if not name and place and (settings.sources.is_live or settings.is_example):
-        told = list[str]()
-        facts = read_example() if settings.is_example else _read_live(settings, told.append)
+        told = list[Problem]()
+        facts = read_example() if settings.is_example else _read_live(settings, told.extend)
         refuse_unread(facts, "there's nothing to compare", told, DEPLOYED)
         return facts
     kept = (
@@ -340,9 +340,9 @@ def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None)
     raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: {command}")
 
 
-def _read_live(settings: Settings, warn: Warn) -> FactSet:
+def _read_live(settings: Settings, report: ReportProblems) -> FactSet:
     catalogue = load_catalogue(settings.measures, settings.standard)  # the last data must have the site's own queries
-    facts = collect(settings, datetime.now(UTC), catalogue=catalogue, warn=warn)
+    facts = collect(settings, datetime.now(UTC), catalogue=catalogue, report=report)
     keep_last_data(facts, settings, CONFIG)
     return facts
 
@@ -352,14 +352,15 @@ def _read_commit(settings: Settings, commit: str | None) -> FactSet:
     around = GitopsSettings(url=run("git", "rev-parse", "--show-cdup") or ".")
     source = msgspec.structs.replace(settings.sources.gitops or around, ref=commit)
     only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications, kinds=settings.kinds)
-    told = list[str]()
-    facts = collect(only, datetime.now(UTC), warn=told.append)
+    told = list[Problem]()
+    facts = collect(only, datetime.now(UTC), report=told.extend)
     if isinstance(missing := facts.repository.value, Missing):
         failure = find_failure("gitops", told)
-        if failure and failure.kind == "unknown-ref":
+        if failure and failure.cause == "unknown-ref":
             hint = "In GitHub Actions, set\nfetch-depth: 0 for actions/checkout."
             raise SnapshotError(f"This checkout doesn't have the commit {commit}. {hint}")
-        raise SourceError("\n".join((*told, "Name your GitOps repository: --from FOLDER")), missing.missing)
+        lines = [*(problem.text for problem in told), "Name your GitOps repository: --from FOLDER"]
+        raise SourceError("\n".join(lines), missing.missing)
     return facts
 
 

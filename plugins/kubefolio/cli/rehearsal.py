@@ -10,20 +10,19 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from kubefolio.authoring.macros import EITHER_WAY
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
-from kubefolio.cli.terminal.output import Finding, parse_error, working
+from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.cli.terminal.packages import find_missing_here
 from kubefolio.collect.policy import STRICT, Policy
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
 from kubefolio.facts.problems import failed_sources
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.files import write_whole
+from kubefolio.support.problems import Problem, Severity
 
 _LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named|Could not find installed pluglet")
 """How MkDocs, Python and mkdocs-macros say so."""
@@ -63,19 +62,19 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
             return list(_scan_as_written(site, str(error)))
         if not rehearsal.results:  # a mistake in the settings
             raise
-        rehearsal.report(Problem(Severity.ERROR, line) for line in str(error).splitlines())
+        rehearsal.report(replace(problem, severity=Severity.ERROR) for problem in error.problems)
 
     is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)
     findings = []
     for problem in rehearsal.log.reported:
-        finding = replace(parse_error(problem.text), area="Pages")
+        finding = Finding.of(problem, "error", "Pages")
         # Git's plugins warn of a page until it's committed, so also in a hook.
         is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
-        elif is_about_git or EITHER_WAY in problem.text:
+        elif is_about_git or problem.cause == "ambiguous-macro":
             findings.append(replace(finding, level="warning"))
-        elif problem.stops(STRICT):  # during an outage, correct links lead nowhere
+        elif STRICT.stops_at(problem):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))
     has_leak = any(problem.severity is Severity.LEAK for problem in rehearsal.log.reported)
     if rehearsal.public_files and not has_leak:  # which may be in a file's name
@@ -101,4 +100,4 @@ def _scan_as_written(site: OwnSite, reason: str) -> Iterator[Finding]:
         for file, text in pages.items():
             write_whole(Path(folder, file), text.encode())
         for finding in site.scan(Path(folder), ()).findings if pages else ():
-            yield replace(parse_error(str(finding)), area="Pages")
+            yield Finding.of(finding.problem, "error", "Pages")

@@ -12,7 +12,6 @@ from typing import Literal
 
 import msgspec
 
-from kubefolio.collect.callbacks import Warn, ignore
 from kubefolio.collect.kind_counts import keep_counts, list_withheld_counts
 from kubefolio.collect.options import PrivacyOptions, PublishingOptions
 from kubefolio.collect.stated.name_filter import NameFilter
@@ -50,6 +49,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.signing import sign
 from kubefolio.support.errors import PublishError, SettingsError
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 from kubefolio.support.text import read_text
 
 _INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200e\u200f\u2060"))
@@ -179,18 +179,20 @@ class Edition:
                 yield from filter(is_hidden, self.names.show_patterns([pattern]))
 
 
-def make_public(settings: PublishingOptions, facts: FactSet, warn: Warn, used_counts: Collection[str] = ()) -> Edition:
+def make_public(
+    settings: PublishingOptions, facts: FactSet, report: ReportProblems, used_counts: Collection[str] = ()
+) -> Edition:
     """Return the public edition of a single cluster's facts, and write the owner's table of aliases.
 
     Of the named kinds, it only has what the measures in `used_counts` need.
     """
-    facts = add_statements(facts, settings, warn=warn, name_filter=make_name_filter(settings, facts, warn))
-    redactor = make_redactor(settings, (facts,), warn)
+    facts = add_statements(facts, settings, report=report, name_filter=make_name_filter(settings, facts, report))
+    redactor = make_redactor(settings, (facts,), report)
     redacted = redactor.redact(facts)
     public = keep_counts(redacted, used_counts)
-    write_aliases(settings, redactor, warn)
+    write_aliases(settings, redactor, report)
     for notice in (*redactor.list_notices(), *list_withheld_counts(facts, redacted, used_counts)):
-        warn(notice)
+        report([Problem(Severity.ADVICE, notice)])
     refuse_unapproved(public, redactor.names)
     return make_edition((Cluster("", public),), redactor)
 
@@ -207,12 +209,12 @@ def make_edition(clusters: Fleet, redactor: Redactor) -> Edition:
     )
 
 
-def make_name_filter(settings: PublishingOptions, facts: FactSet, warn: Warn) -> NameFilter:
+def make_name_filter(settings: PublishingOptions, facts: FactSet, report: ReportProblems) -> NameFilter:
     """Return what keeps the private names of these facts out of messages about the owner's statements."""
     divided = msgspec.structs.replace(facts, splits=settings.applications.splits)
 
     def find_names() -> Names:
-        redactor = make_redactor(settings, (divided,), warn)
+        redactor = make_redactor(settings, (divided,), report)
         redactor.record_spellings(divided)
         return redactor.names
 
@@ -228,7 +230,7 @@ def refuse_unapproved(public: FactSet, names: Names) -> None:
         )
 
 
-def make_redactor(settings: PrivacyOptions, shown: tuple[FactSet, ...], warn: Warn) -> Redactor:
+def make_redactor(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: ReportProblems) -> Redactor:
     """Return the redactor for these facts. All that's public comes through here, so the key is checked here.
 
     Raises:
@@ -238,10 +240,10 @@ def make_redactor(settings: PrivacyOptions, shown: tuple[FactSet, ...], warn: Wa
     if any(facts.example for facts in shown):
         return Redactor(EVERYTHING, EXAMPLE_KEY, shown, private_values)
     decisions = _read_decisions(settings)
-    key = _choose_key(settings, decisions, shown, warn)
+    key = _choose_key(settings, decisions, shown, report)
     approved = () if settings.public else list_published(shown)
     redactor = Redactor(decisions, key, shown, private_values, approved)
-    check_key(redactor.names, shown, read_table(settings.aliases), warn, settings.aliases)
+    check_key(redactor.names, shown, read_table(settings.aliases), report, settings.aliases)
     return redactor
 
 
@@ -261,11 +263,13 @@ def _read_decisions(settings: PrivacyOptions) -> Decisions:
     return msgspec.structs.replace(decisions, names=names)
 
 
-def _choose_key(settings: PrivacyOptions, decisions: Decisions, shown: tuple[FactSet, ...], warn: Warn) -> bytes:
+def _choose_key(
+    settings: PrivacyOptions, decisions: Decisions, shown: tuple[FactSet, ...], report: ReportProblems
+) -> bytes:
     """Return the owner's key. If there's none and a new one would be of no use, return one that isn't saved."""
     has_private_facts = any(facts.edition == "private" for facts in shown)
     if has_key(settings.aliases) or (has_private_facts and not _needs_old_key(decisions)):
-        return read_key(settings.aliases, warn)
+        return read_key(settings.aliases, report)
     return secrets.token_bytes(32)
 
 
@@ -273,17 +277,16 @@ def _needs_old_key(decisions: Decisions) -> bool:
     return any(map(ALIAS.fullmatch, (*decisions.names.alias, *decisions.names.hide)))
 
 
-def find_lasting_key(settings: PrivacyOptions, warn: Warn) -> bytes | None:
+def find_lasting_key(settings: PrivacyOptions, report: ReportProblems) -> bytes | None:
     """Return the key that later collections will have too. Only the public edition creates one."""
     may_create = settings.edition == "public" and not _needs_old_key(_read_decisions(settings))
     if not (may_create or has_key(settings.aliases)):
         return None
-    notices: list[str] = []
-    key = read_key(settings.aliases, notices.append)
+    notices: list[Problem] = []
+    key = read_key(settings.aliases, notices.extend)
     if not has_key(settings.aliases):  # the redactor says that it can't be saved
         return None
-    for notice in notices:
-        warn(notice)
+    report(notices)
     return key
 
 
@@ -318,14 +321,14 @@ def _list_private_values(settings: PrivacyOptions) -> tuple[str, ...]:
     return tuple(line.strip() for line in lines if line.strip() and not line.startswith("#"))
 
 
-def write_aliases(settings: PrivacyOptions, redactor: Redactor, warn: Warn) -> None:
+def write_aliases(settings: PrivacyOptions, redactor: Redactor, report: ReportProblems) -> None:
     """Write the owner's table of aliases; at the default path, a failure is only a warning."""
     try:
         write_table(_list_aliases(redactor), table_path(settings.aliases))
     except SettingsError as error:
         if settings.aliases.table:
             raise
-        warn(str(error))
+        report([Problem(Severity.ADVICE, str(error))])
 
 
 def _list_aliases(redactor: Redactor) -> dict[str, str]:
@@ -340,13 +343,13 @@ def _list_aliases(redactor: Redactor) -> dict[str, str]:
     return table
 
 
-def list_site_problems(edition: Edition) -> tuple[str, ...]:
-    """Return a line for each failure, prefixed with the cluster's name if there are several."""
-    lines: list[str] = []
+def list_site_problems(edition: Edition) -> list[Problem]:
+    """Return a problem for each cause of a failed reading, as the facts of each cluster record it."""
+    problems: list[Problem] = []
     for cluster in edition.clusters:
-        prefix = f"{cluster.name}: " if cluster.name else ""
-        lines.extend(prefix + problem for problem in sum_up_problems(cluster.facts))
-    return tuple(lines)
+        failures = sum_up_problems(cluster.facts)
+        problems += (Problem(Severity.ADVICE, failure, cluster=cluster.name) for failure in failures)
+    return problems
 
 
 def choose_cluster(clusters: Fleet, name: str | None) -> Cluster:

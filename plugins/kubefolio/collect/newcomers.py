@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from kubefolio.collect.callbacks import Uncounted
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
@@ -13,13 +12,14 @@ from kubefolio.facts.past.history import State
 from kubefolio.model.applications import list_with_apart
 from kubefolio.privacy.aliases import if_public
 from kubefolio.support.files import write_whole
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.terminal import plain
 
 _MAX_NAMES = 10
 
 
-def announce_newcomers(cluster: Cluster, config_file: Path) -> Iterator[str]:
-    """Yield a line if a cluster has applications that the site's last build lacked, and remember today's.
+def announce_newcomers(cluster: Cluster, config_file: Path) -> Iterator[Problem]:
+    """Yield a warning if a cluster has applications that the site's last build lacked, and remember today's.
 
     A computer that hasn't built the site, as in CI, compares with the history. A site without either has no news.
     """
@@ -31,8 +31,8 @@ def announce_newcomers(cluster: Cluster, config_file: Path) -> Iterator[str]:
     with suppress(OSError):  # the history still tells
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_whole(file, "\n".join(sorted(named)).encode())
-    prefix = f"{cluster.name}: " if cluster.name else ""
-    yield from (Uncounted(prefix + line) for line in describe_newcomers(before, named))
+    for line in describe_newcomers(before, named):
+        yield Problem(Severity.ADVICE, line, cluster=cluster.name, is_counted=False)
 
 
 def list_named(facts: FactSet) -> set[str] | None:

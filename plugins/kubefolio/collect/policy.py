@@ -7,6 +7,7 @@ from dataclasses import field
 from pathlib import Path
 
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, Severity
 
 
 @frozen
@@ -41,6 +42,14 @@ class Policy:
     """The ID of each cluster in the site that gets replaced."""
     polls_metrics: bool = False
     """The preview builds again when metrics arrive, so no build waits for them."""
+
+    def stops_at(self, problem: Problem) -> bool:
+        """Return whether a problem stops the build."""
+        if problem.severity is Severity.LEAK:
+            return not self.is_serving  # a preview publishes nothing
+        if problem.severity is Severity.ERROR:
+            return not self.stays_online  # with --no-strict, as in a new pod that has no other site to serve
+        return problem.severity is Severity.FAULT and self.is_strict
 
     @property
     def shows_last_data(self) -> bool:

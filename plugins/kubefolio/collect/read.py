@@ -14,11 +14,10 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.collect.callbacks import Progress, Remark, Uncounted, Warn, ignore
 from kubefolio.collect.edition import Edition, make_name_filter
 from kubefolio.collect.options import CollectingOptions
 from kubefolio.collect.policy import DEFAULT, Policy
-from kubefolio.collect.reading.assembly import UnredactedCluster, assemble_edition, prefix_with_cluster
+from kubefolio.collect.reading.assembly import UnredactedCluster, assemble_edition, name_cluster
 from kubefolio.collect.reading.fallback import open_fallback, open_untracked
 from kubefolio.collect.reading.last_data import LastData
 from kubefolio.collect.reading.late_metrics import NOT_YET, LateMetrics, LiveFacts
@@ -39,7 +38,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
 from kubefolio.facts.merge import seen
-from kubefolio.facts.problems import SourceProblem, find_stand_ins
+from kubefolio.facts.problems import find_stand_ins
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.sources.prometheus.silence import giving_up_once
@@ -47,6 +46,8 @@ from kubefolio.support.errors import SettingsError, SnapshotError
 from kubefolio.support.files import find_asset
 from kubefolio.support.frozen import frozen
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
+from kubefolio.support.progress import Progress
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
 _OTHER_CLUSTER = Missing("its data is from another cluster", "failed")
@@ -58,7 +59,7 @@ def read_site(
     progress: Progress = ignore,
     *,
     catalogue: Catalogue = CATALOGUE,
-    warn: Warn = ignore,
+    report: ReportProblems = ignore,
     records: bool = False,
     policy: Policy = DEFAULT,
     config_file: Path = Path("mkdocs.yml"),
@@ -86,8 +87,8 @@ def read_site(
                 settings=settings.of_cluster(name) if name else settings,
                 expected_id=settings.clusters[name].id if name else "",
                 now=now,
-                progress=prefix_with_cluster(name, progress),
-                warn=prefix_with_cluster(name, warn),
+                progress=_prefix_progress(name, progress),
+                report=name_cluster(name, report),
                 catalogue=catalogue,
                 policy=policy,
                 config_file=config_file,
@@ -97,12 +98,12 @@ def read_site(
             clusters.append(reader.read())
     _refuse_same_cluster_twice(clusters)
     if with_track_record and (advice := advise_on_track_record([unredacted.cluster for unredacted in clusters])):
-        warn(advice)
+        report([Problem(Severity.ADVICE, advice)])
     return assemble_edition(
         clusters,
         settings,
         catalogue=catalogue,
-        warn=warn,
+        report=report,
         policy=policy,
         config_file=config_file,
         records_history=records,
@@ -122,7 +123,7 @@ class _ClusterReader:
     """Its option `id`; empty if any cluster is accepted."""
     now: datetime
     progress: Progress
-    warn: Warn
+    report: ReportProblems
     catalogue: Catalogue
     policy: Policy
     config_file: Path
@@ -139,7 +140,7 @@ class _ClusterReader:
         elif self.settings.snapshot:
             unredacted = self._read_snapshot(Path(self.settings.snapshot))
         else:
-            example = select_named(read_example(), self.settings.kinds, self.warn)
+            example = select_named(read_example(), self.settings.kinds, self.report)
             unredacted = UnredactedCluster(self._make_cluster(example))
 
         # The scan of a public site looks for private names. If the facts lack some, an encrypted snapshot may help.
@@ -151,20 +152,20 @@ class _ClusterReader:
         if self.name:  # only an entry of `clusters` has a name, and can say which ID it expects
             return self._check_identity(unredacted)
         if unredacted.cluster.facts.edition == "public":  # the snapshot was redacted when it was saved
-            _remark_on_public_snapshot(unredacted.snapshot, self.settings, self.warn)
+            _remark_on_public_snapshot(unredacted.snapshot, self.settings, self.report)
         return unredacted
 
     def _read_live(self, store: LastData) -> UnredactedCluster:
         """Read the live sources and save the result in `store`. If a reading fails, also open the fallback snapshot."""
         if self.late_metrics:  # the facts are needed before Prometheus has answered, as for a preview's pages
             live = read_without_waiting(
-                self.late_metrics, self.name, self.settings, self._collect, self.catalogue, self.warn
+                self.late_metrics, self.name, self.settings, self._collect, self.catalogue, self.report
             )
         else:
             live = self._collect(self.settings)
         saved_in = store.locate(cluster_of(live.facts)) if store.is_kept else None  # CI saves no last data
         facts, unshown_last_data = self._apply_last_data(live.facts, store)
-        _report_source_warnings(live.warnings, facts, self.policy, self.warn)
+        _report_source_problems(live.problems, facts, self.policy, self.report)
 
         snapshot = self._open_fallback(facts)
         cluster = self._make_cluster(facts, is_site_starting=live.is_starting)
@@ -176,25 +177,25 @@ class _ClusterReader:
                 self.settings,
                 may_be_old=True,
                 is_unattended=self.policy.stays_online,
-                name_filter=choose_name_filter(self.settings, snapshot.facts, self.warn),
+                name_filter=choose_name_filter(self.settings, snapshot.facts, self.report),
             )
         return UnredactedCluster(cluster, fallback, unshown_last_data, snapshot, saved_in)
 
     def _collect(self, settings: Settings) -> LiveFacts:
         """Ask the live sources in `settings`, which lack Prometheus if `late_metrics` is set.
 
-        The sources' warnings are returned and not logged, since the last data decides how much they matter.
+        The sources' problems are returned and not logged, since the last data decides how much they matter.
         """
-        warnings: list[str] = []
-        facts = collect(settings, self.now, self.progress, catalogue=self.catalogue, warn=warnings.append)
+        problems: list[Problem] = []
+        facts = collect(settings, self.now, self.progress, catalogue=self.catalogue, report=problems.extend)
         if self.with_track_record:
             # Past commits are slow to read. Visitors wait for a pod's first site, and `review` throws its site away.
             skips_past_commits = self.policy.is_first_page or self.policy.is_trial
-            facts = add_track_record(facts, settings, self.now, self.warn, reads_past=not skips_past_commits)
+            facts = add_track_record(facts, settings, self.now, self.report, reads_past=not skips_past_commits)
         # The pod that serves the site only becomes Ready through its first build, which would show it as starting.
         if self.policy.stays_online and (facts_once_served := finish_own_start(facts, self.now)):
-            return LiveFacts(facts_once_served, tuple(warnings), is_starting=True)
-        return LiveFacts(facts, tuple(warnings))
+            return LiveFacts(facts_once_served, tuple(problems), is_starting=True)
+        return LiveFacts(facts, tuple(problems))
 
     def _apply_last_data(self, live: FactSet, store: LastData) -> tuple[FactSet, FactSet | None]:
         """Save live facts as the last data. Return the facts for the pages, and the last data if it has more.
@@ -203,9 +204,9 @@ class _ClusterReader:
         owner's pages must still stop a build, even if no page shows the last data.
         """
         shows_last_data = self.policy.shows_last_data
-        completed = store.keep(live, self.warn if shows_last_data else ignore)
+        completed = store.keep(live, self.report if shows_last_data else ignore)
         if advice := store.describe_predecessor(completed):  # the cluster was reinstalled, or has new credentials
-            self.warn(Uncounted(advice))
+            self.report([Problem(Severity.ADVICE, advice, is_counted=False)])
 
         # While Prometheus is being read, the store supplies earlier metrics. A running preview goes on showing them,
         # but a preview that has just started says that its metrics are pending.
@@ -230,7 +231,7 @@ class _ClusterReader:
         snapshot = None
         # An unusable snapshot mustn't stop a site that has other clusters to show, or that has to stay online.
         is_one_of_several = bool(self.name)
-        with _handling_bad_snapshot(self.warn, only_warns=is_one_of_several or self.policy.stays_online):
+        with _handling_bad_snapshot(self.report, only_warns=is_one_of_several or self.policy.stays_online):
             snapshot = open_fallback(Path(self.settings.snapshot), live, self.settings.aliases)
         return snapshot  # noqa: RET504  # it stays None after a warning
 
@@ -243,12 +244,12 @@ class _ClusterReader:
         facts = unread(NO_SNAPSHOT, self.settings.kinds)
         history = ""
         is_one_of_several = bool(self.name)
-        with _handling_bad_snapshot(self.warn, only_warns=is_one_of_several):
+        with _handling_bad_snapshot(self.report, only_warns=is_one_of_several):
             snapshot = open_untracked(file, self.settings.aliases)
-            facts = select_named(snapshot.facts, self.settings.kinds, self.warn)
+            facts = select_named(snapshot.facts, self.settings.kinds, self.report)
             history = snapshot.history
         if self.late_metrics:  # `try` saves a snapshot without metrics, and its preview asks Prometheus afterwards
-            facts = complete_snapshot(self.late_metrics, self.name, facts, self.catalogue, self.warn)
+            facts = complete_snapshot(self.late_metrics, self.name, facts, self.catalogue, self.report)
         return UnredactedCluster(self._make_cluster(facts, collected_history=history), snapshot=snapshot)
 
     def _make_cluster(self, facts: FactSet, *, is_site_starting: bool = False, collected_history: str = "") -> Cluster:
@@ -256,9 +257,9 @@ class _ClusterReader:
         facts = add_statements(
             facts,
             self.settings,
-            warn=self.warn,
+            report=self.report,
             is_unattended=self.policy.stays_online,
-            name_filter=choose_name_filter(self.settings, facts, self.warn),
+            name_filter=choose_name_filter(self.settings, facts, self.report),
         )
         return Cluster(
             self.name,
@@ -280,22 +281,31 @@ class _ClusterReader:
         except SnapshotError as error:
             if not self.policy.stays_online:
                 raise
-            self.warn(str(error))
+            self.report([Problem(Severity.ADVICE, str(error))])
             kinds = [kind.name for kind in unredacted.cluster.facts.named_kinds]
             return UnredactedCluster(replace(unredacted.cluster, facts=unread(_OTHER_CLUSTER, kinds)))
         return unredacted
 
 
-def _report_source_warnings(warnings: Iterable[str], facts: FactSet, policy: Policy, warn: Warn) -> None:
-    """Pass the warnings of a cluster's sources to `warn`.
+def _prefix_progress(cluster_name: str, progress: Progress) -> Progress:
+    """Return a function that begins each step with a cluster's name. A site's only cluster has no name."""
+    if not cluster_name:
+        return progress
+    return lambda step: progress(f"{cluster_name}: {step}")
+
+
+def _report_source_problems(
+    problems: Iterable[Problem], facts: FactSet, policy: Policy, report: ReportProblems
+) -> None:
+    """Report the problems of a cluster's sources.
 
     If a preview shows the last data of a failed source, `rules.judge_data` sums that outage up in a single warning.
-    The details about that source then become remarks, which are only logged.
+    The details about that source then become notes, which are only logged.
     """
     sources_with_last_data = find_stand_ins(facts) if policy.is_serving else {}
-    for text in warnings:
-        is_summed_up = isinstance(text, SourceProblem) and text.source in sources_with_last_data
-        warn(Remark(text) if is_summed_up else text)
+    for problem in problems:
+        is_summed_up = problem.source in sources_with_last_data
+        report([Problem(Severity.NOTE, problem.text) if is_summed_up else problem])
 
 
 def _has_private_names(snapshot: Snapshot | None) -> bool:
@@ -303,23 +313,23 @@ def _has_private_names(snapshot: Snapshot | None) -> bool:
     return bool(snapshot and snapshot.names)
 
 
-def _remark_on_public_snapshot(snapshot: Snapshot | None, settings: Settings, warn: Warn) -> None:
+def _remark_on_public_snapshot(snapshot: Snapshot | None, settings: Settings, report: ReportProblems) -> None:
     """Log that a site is built from a redacted snapshot, if the private site or the scan lacks something for it."""
     if settings.edition == "private":
-        warn(Remark("the snapshot has public data only, so the private site shows no more"))
+        report([Problem(Severity.NOTE, "the snapshot has public data only, so the private site shows no more")])
     elif not _has_private_names(snapshot):  # with the names from an encrypted snapshot, the scan lacks nothing
-        warn(Remark("the snapshot has public data only"))
+        report([Problem(Severity.NOTE, "the snapshot has public data only")])
 
 
 @contextmanager
-def _handling_bad_snapshot(warn: Warn, *, only_warns: bool) -> Iterator[None]:
+def _handling_bad_snapshot(report: ReportProblems, *, only_warns: bool) -> Iterator[None]:
     """Turn a SnapshotError in the block into a warning if `only_warns` is set. Otherwise, let it stop the build."""
     try:
         yield
     except SnapshotError as error:
         if not only_warns:
             raise
-        warn(str(error))
+        report([Problem(Severity.ADVICE, str(error))])
 
 
 def _refuse_wrong_cluster(name: str, expected_id: str, fact_sets: Iterable[FactSet]) -> None:
@@ -345,9 +355,9 @@ def _refuse_same_cluster_twice(clusters: Sequence[UnredactedCluster]) -> None:
         raise SettingsError(f"clusters: {text}. Correct the context or snapshot of one")
 
 
-def choose_name_filter(settings: Settings, facts: FactSet, warn: Warn) -> NameFilter:
+def choose_name_filter(settings: Settings, facts: FactSet, report: ReportProblems) -> NameFilter:
     """Return the filter that leaves private names out of messages. For the private edition, it allows all names."""
-    return make_name_filter(settings, facts, warn) if settings.edition == "public" else ALL_NAMES
+    return make_name_filter(settings, facts, report) if settings.edition == "public" else ALL_NAMES
 
 
 def collect(
@@ -356,20 +366,20 @@ def collect(
     progress: Progress = ignore,
     *,
     catalogue: Catalogue = CATALOGUE,
-    warn: Warn = ignore,
+    report: ReportProblems = ignore,
 ) -> FactSet:
     """Read all live sources of a single cluster, as of `now`. A failed reading is Missing, with its reason.
 
     The facts aren't redacted, and neither the last data nor a snapshot stands in for a failure.
     """
     # A history has the uptime of earlier days, which Prometheus may have dropped since.
-    recall = partial(recall_uptime, settings, warn) if settings.history else None
+    recall = partial(recall_uptime, settings, report) if settings.history else None
     facts = read_sources(
         settings.sources,
         catalogue,
         now,
         progress,
-        warn,
+        report,
         recall=recall,
         splits=settings.applications.splits,
         exposure=settings.exposure,

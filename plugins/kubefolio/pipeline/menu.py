@@ -11,11 +11,11 @@ from pathspec import GitIgnoreSpec
 from kubefolio.authoring.menus import add_to_menu, has_menu_plugin, walk_nav
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.pages import MENU
 from kubefolio.rendering.pages.base import Document, File
 from kubefolio.support.language import tr, use_language
+from kubefolio.support.problems import Problem, Severity
 
 
 def name_section(language: str, other_titles: Iterable[str]) -> str:

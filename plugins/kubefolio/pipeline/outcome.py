@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from kubefolio.collect.callbacks import Uncounted
-from kubefolio.collect.policy import STRICT
+from collections.abc import Iterable
+
+from kubefolio.collect.policy import STRICT, Policy
 from kubefolio.collect.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
@@ -11,6 +12,7 @@ from kubefolio.facts.problems import is_failure
 from kubefolio.pipeline.content import Content
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.publish.record import BuildRecord
+from kubefolio.support.problems import Problem, Severity
 
 
 def sum_up(content: Content) -> BuildRecord:
@@ -26,12 +28,22 @@ def sum_up(content: Content) -> BuildRecord:
         readable={name: list_readable_kinds(facts) for name, facts in shown.items()},
         claims_failed=sum(verdict.stops or verdict.claim.is_result for verdict in missed),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
-        problems=len({problem.text for problem in content.log.reported if problem.stops(STRICT)}),
-        warnings=sum(not isinstance(text, Uncounted) for text in content.log.list_warnings()),
+        problems=_count_problems(content.log.reported, content.policy),
+        warnings=sum(problem.is_counted for problem in content.log.list_warnings()),
         is_public=not content.site.is_private,
         is_site_starting=any(cluster.is_site_starting for cluster in clusters),
         cluster_ids={cluster.name: cluster_of(cluster.facts) for cluster in clusters},
     )
+
+
+def _count_problems(problems: Iterable[Problem], policy: Policy) -> int:
+    """Return how many problems would stop a strict build, or need the owner although nobody watches this one."""
+    texts = set()
+    for problem in problems:
+        is_neglected = problem.severity is Severity.UPKEEP and policy.stays_online
+        if is_neglected or STRICT.stops_at(problem):
+            texts.add(problem.text)
+    return len(texts)
 
 
 def _find_failed_sources(facts: FactSet) -> set[str]:

@@ -16,7 +16,7 @@ from kubefolio.authoring.application_names import ApplicationNames
 from kubefolio.authoring.own_texts import find_published_folders
 from kubefolio.authoring.stories import OwnPages
 from kubefolio.authoring.written import read_ledger
-from kubefolio.claims import Ledger, Place
+from kubefolio.claims import Ledger
 from kubefolio.collect.edition import Edition, choose_cluster
 from kubefolio.collect.reading.fallback import refuse_tracked
 from kubefolio.collect.recording.history import locate_private
@@ -49,6 +49,7 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.git_ignore import ignore_leftovers
 from kubefolio.support.language import ENGLISH, use_language
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.problems import Place
 from kubefolio.support.yaml_nodes import child, line_of
 
 

@@ -8,8 +8,8 @@ from pathlib import Path
 from kubefolio.authoring.content_security import show_to_scan
 from kubefolio.collect.policy import Policy
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.rules import Problem
 from kubefolio.privacy.findings import Leak
+from kubefolio.support.problems import Problem
 
 
 class Trial(Content):

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.terminal import plain
 
 CREDENTIALS = ("token", "password")
@@ -18,17 +19,6 @@ _NEVER_ACCEPTED = ("name", "value", "private-key", "position", "unreadable", "mi
 """What the owner declared private, and what has no value to recognise it by: all private keys begin alike."""
 _OTHER_PLACES = 3
 """How many more places a finding names."""
-
-
-class Place(msgspec.Struct, frozen=True, order=True):
-    """A line in one of the owner's files."""
-
-    file: str
-    line: int
-    """Starts at 1; 0 if it isn't known."""
-
-    def __str__(self) -> str:
-        return f"{self.file}:{self.line}" if self.line else self.file
 
 
 class Finding(msgspec.Struct, frozen=True, order=True):
@@ -69,9 +59,17 @@ class Finding(msgspec.Struct, frozen=True, order=True):
             return f", in {self.files} files"
         return f", and on {self.lines - 1} more" if self.lines > 1 else ""
 
-    def __str__(self) -> str:
+    @property
+    def problem(self) -> Problem:
+        """Return the problem that stops a public build. Only a place that the owner can edit is its file."""
         form = "" if self.form == "plain" else f" ({self.form})"
-        return plain(f"{self.place}: {self.kind}: {self.what}{form}{self.elsewhere}")
+        message = plain(f"{self.kind}: {self.what}{form}{self.elsewhere}")
+        if self.sources:
+            return Problem(Severity.LEAK, message, plain(self.place.file), self.place.line)
+        return Problem(Severity.LEAK, f"{plain(str(self.place))}: {message}")
+
+    def __str__(self) -> str:
+        return self.problem.text
 
 
 class Hit(NamedTuple):

@@ -1,6 +1,6 @@
 """`public.yml` lists private names by their aliases. Without the right key they match nothing, so we stop."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 
 from kubefolio.facts.factset import FactSet
@@ -9,13 +9,14 @@ from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, AliasSettings, explai
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.names import Names, as_listed, key_of
 from kubefolio.support.errors import SettingsError
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
 def check_key(
     names: Names,
     shown: Collection[FactSet],
     table: Mapping[str, str],
-    warn: Callable[[str], None],
+    report: ReportProblems,
     aliases: AliasSettings | None = None,
 ) -> None:
     """Stop unless each private name can be recognised, or is out of these facts already.
@@ -32,7 +33,7 @@ def check_key(
         not_found = f"{_count_names(len(names.private_aliases))} in {FILE} can't be found"
         raise SettingsError(f"{mistake}.\nUntil then, {not_found}" if mistake else describe_other_key(names))
     for facts in shown or (FactSet(),):
-        _check_snapshot(names, facts, warn, mistake)
+        _check_snapshot(names, facts, report, mistake)
 
 
 def describe_other_key(names: Names) -> str:
@@ -86,7 +87,7 @@ def _list_real_names(names: Names) -> list[str]:
     return [name for name in candidates if not ALIAS.fullmatch(name)]
 
 
-def _check_snapshot(names: Names, facts: FactSet, warn: Callable[[str], None], mistake: str) -> None:
+def _check_snapshot(names: Names, facts: FactSet, report: ReportProblems, mistake: str) -> None:
     """Stop if a name was taken back after this public snapshot was saved."""
     pending = names.private_aliases.difference(facts.withheld or ())
     if pending:
@@ -103,7 +104,7 @@ def _check_snapshot(names: Names, facts: FactSet, warn: Callable[[str], None], m
     has_pattern = any("*" in pattern and "/" not in pattern for pattern in choice.publish)
     if facts.withheld is not None or has_pattern or choice.others == "publish":
         raise SettingsError(message)
-    warn(message)
+    report([Problem(Severity.ADVICE, message)])
 
 
 def _count_names(number: int) -> str:

@@ -10,10 +10,11 @@ from functools import cached_property
 import msgspec
 
 from kubefolio.privacy.as_read import compile_with_markup, is_search_index
-from kubefolio.privacy.findings import CREDENTIALS, Finding, Hit, Leak, Place, is_acceptable
+from kubefolio.privacy.findings import CREDENTIALS, Finding, Hit, Leak, is_acceptable
 from kubefolio.privacy.gate import MAX_FINDINGS, Report, Search
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.scripts import DOCUMENTS, find_scripts
+from kubefolio.support.problems import Place
 
 _ABOUT_A_FILE = ("position", "unreadable", "missing-page")
 _SECRET = (*CREDENTIALS, "name", "value")

@@ -46,6 +46,7 @@ from kubefolio.rendering.typed_blocks import TypedBlocks
 from kubefolio.support.errors import PageError
 from kubefolio.support.language import use_language
 from kubefolio.support.owner_file import suggest
+from kubefolio.support.problems import Place, Problem, Severity
 
 T = TypeVar("T")
 
@@ -78,9 +79,9 @@ class Prose:
     """Language of untranslated pages; empty if there are none."""
     translated: frozenset[str] = frozenset()
     """Paths of the translated pages, relative to docs/."""
-    errors: list[str] = field(default_factory=list)
+    errors: list[Problem] = field(default_factory=list)
     """References that don't exist; the caller logs and clears them."""
-    warnings: list[str] = field(default_factory=list)
+    warnings: list[Problem] = field(default_factory=list)
     keeps_tables: bool = False
     """Whether tables stay as Markdown makes them, with inline styles."""
     pasts: Mapping[str, History] = field(default_factory=dict)
@@ -90,9 +91,9 @@ class Prose:
     is_private: bool = False
     """Whether pages say why a value is missing."""
     labels: Labels = field(default_factory=Labels)
-    advice: list[str] = field(default_factory=list)
+    advice: list[Problem] = field(default_factory=list)
     """What the owner should know about the pages. Unlike warnings, it stops no build."""
-    locate_mistake: Callable[[str, str], str] = lambda _path, problem: problem
+    locate_mistake: Callable[[str, str], Problem] = lambda _path, text: Problem(Severity.ERROR, text)
     """Returns a mistake in a block with its file and line, by the page's path below docs/."""
     relink: Callable[[str, str, str | None], str] = lambda markdown, _path, _page: markdown
     """Returns Markdown with the links that this edition can have, by its page's path and address."""
@@ -106,8 +107,13 @@ class Prose:
     def link_measure(self, taken: Measurement, page: str) -> str:
         """Return a value as a link to its evidence."""
         if self.has_snapshot and (advice := describe_unsaved_count(taken)):
-            self.advice.append(advice)
+            self.advice.append(Problem(Severity.ADVICE, advice))
         return self.adapt(render_measure(taken if self.is_private else hide_diagnosis(taken), page), page)
+
+    def place_problems(self, page: Place) -> None:
+        """Give the page that has just been rendered to the problems that don't have a file yet."""
+        for problems in (self.errors, self.warnings, self.advice):
+            problems[:] = (problem if problem.file else problem.at(page) for problem in problems)
 
     def _word(self, verdict: Verdict) -> Verdict:
         return verdict if self.is_private else word_for_visitors(verdict)
@@ -141,11 +147,11 @@ class Prose:
                 return self.link_measure(taken, page) if mention.may_link else encode(taken.text)
             verdict = find(self.verdicts, name, "claim", "Add it to claims.yml")
         except PageError as error:
-            self.errors.append(str(error))
+            self.errors += error.problems
             return str(words)
         words = words or encode(verdict.claim.sentence)
         if other := find_other_numbers(words.striptags(), verdict.claim):
-            self.warnings.append(describe_other_numbers(other, verdict.claim))
+            self.warnings.append(Problem(Severity.FAULT, describe_other_numbers(other, verdict.claim)))
         if not mention.may_link:
             return words
         return self.adapt(render_claim(self._word(verdict), words, page, with_caveat=False), page)
@@ -161,7 +167,7 @@ class Prose:
                 verdicts = list(map(self._word, self.verdicts.values()))
                 html = Results(verdicts, self.pasts, self.adapt, page, path).replace_tables(html)
             except PageError as error:
-                self.errors.append(str(error))
+                self.errors += error.problems
             html = self.labels.in_html(self.replace_links(html, page))
             has_data = _OURS.search(html) or (self.frames_all and path not in self.without_data)
             above, below = self.frame(page) if has_data and not is_note else NO_FRAME
@@ -172,7 +178,7 @@ class Prose:
                 try:
                     html = f"{above}{self.labels.in_html(self.lay_out(path, html, page))}"
                 except PageError as error:
-                    self.errors.append(str(error))
+                    self.errors += error.problems
                 html = drop_repeated_source(drop_repeated_dates(html))
                 return f'<div lang="{code}">{html}</div>' if code else html
         head, heading, rest = drop_repeated_source(html).partition("</h1>")
@@ -234,9 +240,9 @@ class _Links(Postprocessor):
         self._label_titles()
         is_note = "is_note" in meta or not path  # what a plugin converts without a page needs no notices either
         html = self._prose.render(text, page, path, in_parts=meta.get("prose") is False, is_note=is_note)
-        self._prose.advice += find_published_todos(f"{remove_prompts(html)}\n{meta.get('description', '')}")
-        for told in (self._prose.errors, self._prose.warnings, self._prose.advice):
-            told[:] = (message if message.startswith("docs/") else f"docs/{path}: {message}" for message in told)
+        for todo in find_published_todos(f"{remove_prompts(html)}\n{meta.get('description', '')}"):
+            self._prose.advice.append(Problem(Severity.ADVICE, todo))
+        self._prose.place_problems(Place(f"docs/{path}"))
         return html
 
     def _label_titles(self) -> None:

@@ -12,6 +12,7 @@ from markdown import Markdown
 from markdown.treeprocessors import Treeprocessor
 
 from kubefolio.support.errors import PageError
+from kubefolio.support.problems import Problem
 
 _BLOCKS = re.compile(r"(\{\{\s*portfolio\([^{}]*\)\s*\}\}\s*)+")
 
@@ -23,8 +24,8 @@ class TypedBlocks(Treeprocessor):
         self,
         md: Markdown,
         list_macros: Callable[[], Mapping[str, object]],
-        errors: list[str],
-        locate: Callable[[str], str] = str,
+        errors: list[Problem],
+        locate: Callable[[str], Problem],
     ) -> None:
         """Take the macros of the current page, the list that gets its mistakes, and what adds their line."""
         super().__init__(md)

@@ -19,7 +19,7 @@ Rules:
   a read asks for the token that signs `facts.json`, in `kubernetes/signing.py`.
 - `kubernetes.read` and `prometheus.read` return a `Missing` for what failed. `gitops.reader.read` raises a
   `SourceError` instead, which its caller turns into one.
-- The reason in a `Missing` can reach the public site, so it has no address. Give such details to `warn`.
+- The reason in a `Missing` can reach the public site, so it has no address. Give such details to `report`.
 - The facts that you get are private. Pass them through `privacy` before anything public is made of them.
 - Treat all input as hostile. Send requests through `http.Connection`, which limits their time and size, and don't run
   anything from a repository.

@@ -10,6 +10,7 @@ from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.kind_names import drop_version, is_full_name, split_entry
 from kubefolio.facts.named_kinds import MAX_ROWS, Counts, NamedKind, NamedObject
 from kubefolio.integrations.shared.common import plural
+from kubefolio.support.problems import Problem, Severity
 
 Spellings = Mapping[str, Iterable[str]]
 """The custom kinds that a source has, by full name, each with its other names: Kind, singular and short names."""
@@ -92,19 +93,20 @@ def spell_types(types: Iterable[tuple[str, str]], definitions: Mapping[str, str]
     return spellings
 
 
-def list_warnings(entries: Iterable[str], named: Iterable[NamedKind], spellings: Spellings) -> Iterator[str]:
-    """Yield one line for each entry of the option that couldn't be read, with what to do."""
+def list_warnings(entries: Iterable[str], named: Iterable[NamedKind], spellings: Spellings) -> Iterator[Problem]:
+    """Yield a problem for each entry of the option that couldn't be read, with what to do."""
     by_name = {kind.name: kind for kind in named}
     for entry in dict.fromkeys(entries):
         if not is_full_name(entry):
             advice = _suggest(entry, spellings) or "To see the names: kubectl get crds"
-            yield f"kinds: {entry} isn't the full name of a custom resource. {advice}"
+            message = f"{entry} isn't the full name of a custom resource"
+            yield Problem(Severity.ADVICE, message, remedy=advice, option="kinds", subject=entry)
             continue
         counts = by_name[entry].counts
         gap = counts.value if isinstance(counts.value, Missing) else counts.gap()
         if gap and (gap is counts.value or gap.cause == "forbidden"):
             advice = _advise(entry, gap, spellings)
-            yield f"kinds: {gap.missing}. {advice}" if advice else f"kinds: {gap.missing}"
+            yield Problem(Severity.ADVICE, gap.missing, remedy=advice, option="kinds", subject=entry)
 
 
 def _advise(name: str, gap: Missing, spellings: Spellings) -> str:

@@ -5,16 +5,17 @@ Only an error that stops a run is an exception. A fact that can't be read is a `
 
 from __future__ import annotations
 
-from typing import Literal
-
+from kubefolio.support.problems import Problem, Severity, SourceFailure
 from kubefolio.support.terminal import plain_lines
-
-ProblemKind = Literal["failed", "unreachable", "unknown-context", "unknown-ref", "chart", "tunnel"]
-"""What's wrong with a source, as far as a command acts on it. After `chart` and `tunnel`, the rest is still read."""
 
 
 class KubefolioError(Exception):
-    """Base class. The message is one line: what failed, where, and what to do."""
+    """Base class. Each of its problems says what failed, where, and what to do."""
+
+    def __init__(self, *reasons: Problem | str) -> None:
+        """Take the problems that stop the run. A text is one that isn't about a line of the owner's files."""
+        self.problems = tuple(Problem(Severity.ERROR, each) if isinstance(each, str) else each for each in reasons)
+        super().__init__("\n".join(problem.text for problem in self.problems))
 
     def __str__(self) -> str:
         """Return the message, with control characters in quoted text replaced."""
@@ -31,7 +32,7 @@ class SourceError(KubefolioError):
     The message is for the terminal or the log: it may name hosts, files and contexts. `reason` is shown on the site.
     """
 
-    def __init__(self, detail: str, reason: str, kind: ProblemKind = "failed") -> None:
+    def __init__(self, detail: Problem | str, reason: str, kind: SourceFailure = "failed") -> None:
         super().__init__(detail)
         self.reason = reason
         self.kind = kind
@@ -50,7 +51,7 @@ class DamagedSnapshotError(SnapshotError):
 
 
 class LedgerError(KubefolioError):
-    """Claims have mistakes; the message has a line for each."""
+    """Claims have mistakes."""
 
 
 class PageError(KubefolioError):

@@ -12,6 +12,7 @@ import yaml
 from kubefolio.support.conversion import convert
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.spelling import read_duration, suggest
 from kubefolio.support.text import TextError, naming, read_text, shorten_path
 from kubefolio.support.yaml_nodes import child, construct, find_repeated, line_of, parse_yaml
@@ -85,4 +86,4 @@ def find_node(root: yaml.Node | None, where: str) -> yaml.Node | None:
 
 def error_at(path: Path, node: yaml.Node | None, what: str) -> SettingsError:
     """Return an error with the file and the line of a node."""
-    return SettingsError(f"{shorten_path(path)}:{line_of(node) or 1}: {what}")
+    return SettingsError(Problem(Severity.ERROR, what, str(shorten_path(path)), line_of(node) or 1))

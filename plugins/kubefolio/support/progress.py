@@ -8,6 +8,8 @@ from typing import TypeVar
 
 T = TypeVar("T")
 Listener = Callable[[str], None]
+Progress = Callable[[str], None]
+"""Called with the name of each resource that has been read."""
 
 _listener: ContextVar[Listener | None] = ContextVar("listener", default=None)
 _FIRST_LINE_S = 2

@@ -42,9 +42,15 @@ def tidy(text: str) -> str:
 
 def suggest(kind: str, name: str, known: Iterable[str]) -> str:
     """Return an error text for an unknown name, with the closest known one."""
+    likely = find_closest(name, known)
+    return f"unknown {kind} '{name[:80]}'" + (f". Did you mean '{likely}'?" if likely else "")
+
+
+def find_closest(name: str, known: Iterable[str]) -> str:
+    """Return the known name that was probably meant, or nothing."""
     spellings = {other.lower(): other for other in known}
     close = get_close_matches(name.lower(), sorted(spellings), 1)
-    return f"unknown {kind} '{name[:80]}'" + (f". Did you mean '{spellings[close[0]]}'?" if close else "")
+    return spellings[close[0]] if close else ""
 
 
 def read_number(text: str, decimal_marks: str = ".") -> Decimal:

@@ -12,6 +12,7 @@ import webencodings
 
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.page_text import blank_code_blocks
+from kubefolio.support.problems import Problem, Severity
 
 _NOT_UTF8 = "isn't UTF-8 text. Save it as UTF-8"
 _CONFLICT = re.compile(r"^(?:<{7}|>{7})(?: |$)", re.MULTILINE)
@@ -40,8 +41,8 @@ def naming(file: Path | str, error_type: type[KubefolioError] = SettingsError) -
         yield
     except TextError as error:
         name = shorten_path(file) if isinstance(file, Path) else file
-        lines = [f"{name}:{line}: {text}" if line else f"{name}: {text}" for line, text in sorted(set(error.mistakes))]
-        raise error_type("\n".join(lines)) from error
+        mistakes = sorted(set(error.mistakes))
+        raise error_type(*(Problem(Severity.ERROR, text, str(name), line) for line, text in mistakes)) from error
 
 
 def shorten_path(path: Path) -> Path:

@@ -10,12 +10,13 @@ import pytest
 
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.decoding import BLOCK, OVERLAP, Unreadable, is_unencoded, read_blocks, read_layers
-from kubefolio.privacy.findings import Finding, Hit, Place
+from kubefolio.privacy.findings import Finding, Hit
 from kubefolio.privacy.gate import Report, Search, search_site
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue, base64_forms, is_distinctive
 from kubefolio.privacy.scripts import find_scripts
 from kubefolio.privacy.tracing import report_leaks
+from kubefolio.support.problems import Place
 from tests.privacy.gate.test_tracing import follow, hit
 
 ADDRESS = "192.168.17.23"

@@ -3,10 +3,11 @@
 import pytest
 
 from kubefolio.privacy.decisions import Decisions
-from kubefolio.privacy.findings import Finding, Hit, Place
+from kubefolio.privacy.findings import Finding, Hit
 from kubefolio.privacy.gate import Exempt, Report, Search, is_generated, summarise
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.tracing import OwnFiles, trace
+from kubefolio.support.problems import Place
 
 GENERATED = {"checks/index.html"}
 

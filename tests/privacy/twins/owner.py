@@ -11,12 +11,12 @@ import yaml
 from msgspec.structs import replace
 
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.read import collect
 from kubefolio.collect.reading.track_record import add_track_record
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.aliases import ALPHABET, Aliases, Kind
+from kubefolio.support.problems import ignore
 from tests.engines.sites import SmallSite
 from tests.privacy import KEY
 from tests.privacy.twins.lab import DOMAIN, INSTANCES, LAST, MACHINES, RECORDED, TIMES, Lab

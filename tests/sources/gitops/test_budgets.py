@@ -11,6 +11,7 @@ from kubefolio.sources.gitops.files.patterns import MAX_MATCHING_S
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from kubefolio.sources.gitops.render.gotemplate import TemplateLimitError, render
+from tests.reports import add_texts
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder
 
@@ -124,7 +125,7 @@ def test_slow_charts_share_one_limit(tmp_path):
         files[f"{name}/templates/web.yaml"] = LONG * 15 + WORKLOAD
     write(tmp_path, GOOD | files)
     warnings = []
-    facts = read(GitopsSettings(url=str(tmp_path), max_work=100_000), None, warnings.append)
+    facts = read(GitopsSettings(url=str(tmp_path), max_work=100_000), None, add_texts(warnings))
     rendered = {declared.name for declared in facts.declared if declared.images}
     assert {"good"} <= rendered < {"good", *"abcde"}
     assert ["max_work" in warning for warning in warnings] == [True]

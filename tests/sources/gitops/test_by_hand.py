@@ -8,6 +8,7 @@ from kubefolio.facts.repository import UndeployedFolder
 from kubefolio.rendering.pages.undeployed import group_folders, name_undeployed
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from tests.reports import add_texts
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import (
     DEPLOYMENT,
@@ -57,9 +58,9 @@ DEPLOYED = {
 
 @pytest.fixture
 def reading(tmp_path):
-    def read_files(files, by_hand=None, warn=lambda _: None, **options):
+    def read_files(files, by_hand=None, report=lambda _: None, **options):
         folder = write(tmp_path / "infra", files)
-        return read(GitopsSettings(url=str(folder), applied_by_hand=by_hand, **options), None, warn)
+        return read(GitopsSettings(url=str(folder), applied_by_hand=by_hand, **options), None, report)
 
     return read_files
 
@@ -192,7 +193,7 @@ def test_a_folder_that_a_generator_excludes_is_still_offered(reading):
 
 def test_a_folder_that_is_gone_gets_one_warning(reading):
     warnings = []
-    assert listed(reading(DEPLOYED, ("botstrap", "../outside"), warnings.append)) == ["notes"]
+    assert listed(reading(DEPLOYED, ("botstrap", "../outside"), add_texts(warnings))) == ["notes"]
     assert warnings[0] == "gitops: the repository has no folder botstrap. Correct sources.gitops.applied_by_hand"
     assert len(warnings) == 2
 

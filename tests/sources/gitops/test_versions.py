@@ -4,12 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.measures import CATALOGUE
 from kubefolio.model.applications import applications
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.support.problems import ignore
 from tests.sources.gitops.conftest import GitFolder, write
 from tests.sources.gitops.manifests import (
     DEPLOYMENT,

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.documents import parse_file
+from kubefolio.support.go_yaml import YamlError
 
 
 def test_the_last_definition_of_an_anchor_wins() -> None:
@@ -47,7 +48,7 @@ def test_a_key_given_twice_keeps_its_last_value() -> None:
 @pytest.mark.parametrize("text", ["[" * 300_000, "{a: " * 100_000, "- " * 100_000, "? " * 50_000])
 def test_deep_nesting_is_refused_at_once(text: str) -> None:
     started = time.monotonic()
-    with pytest.raises(documents.YamlError):
+    with pytest.raises(YamlError):
         documents.parse(text)
     assert time.monotonic() - started < 2
 
@@ -55,12 +56,12 @@ def test_deep_nesting_is_refused_at_once(text: str) -> None:
 def test_an_alias_bomb_is_refused() -> None:
     lines = ["a0: &a0 [x,x,x,x,x,x,x,x,x,x]"]
     lines += [f"a{n}: &a{n} [{','.join([f'*a{n - 1}'] * 10)}]" for n in range(1, 12)]
-    with pytest.raises(documents.YamlError, match="more than"):
+    with pytest.raises(YamlError, match="more than"):
         documents.parse("\n".join(lines))
 
 
 def test_an_alias_within_its_own_anchor_is_refused() -> None:
-    with pytest.raises(documents.YamlError):
+    with pytest.raises(YamlError):
         documents.parse("a: &a [*a]\n")
 
 

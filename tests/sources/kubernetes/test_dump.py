@@ -14,6 +14,7 @@ from kubefolio.model.applications import applications
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.support.errors import SourceError
+from tests.reports import add_texts, fail_at_problem
 
 
 def build_object(api_version, kind, name, namespace="", **fields):
@@ -39,10 +40,10 @@ FORMS = {
 }
 
 
-def read_dump(folder, content, warn=pytest.fail):
+def read_dump(folder, content, report=fail_at_problem):
     (folder / "dump.yaml").write_bytes(content)
     settings = KubernetesSettings(dump=str(folder))
-    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, warn))
+    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, report))
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -80,7 +81,7 @@ def test_a_copied_dump_is_as_old_as_its_last_heartbeat(tmp_path):
 )
 def test_a_damaged_dump_fails_with_one_line(tmp_path, content, problem):
     warnings = []
-    assert read_dump(tmp_path, content.encode(), warnings.append).deployments.value.cause == "failed"
+    assert read_dump(tmp_path, content.encode(), add_texts(warnings)).deployments.value.cause == "failed"
     [warning] = warnings
     assert problem in warning
     assert "canary" not in warning

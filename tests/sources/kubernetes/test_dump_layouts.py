@@ -19,6 +19,7 @@ from kubefolio.model.applications import applications
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes import dump_limits
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from tests.reports import add_texts, fail_at_problem
 from tests.sources.gitops.conftest import write
 from tests.sources.kubernetes.test_dump import SHOP, as_list, build_object
 
@@ -43,9 +44,9 @@ def save(folder, files):
     return write(folder, {name: body if isinstance(body, str) else json.dumps(body) for name, body in files.items()})
 
 
-def read(path, warn=pytest.fail, **options):
+def read(path, report=fail_at_problem, **options):
     settings = KubernetesSettings(dump=str(path), **options)
-    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, warn))
+    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, report))
 
 
 BUNDLE = {
@@ -92,7 +93,7 @@ def test_a_bundle_of_chosen_namespaces_is_a_part_of_the_cluster(tmp_path):
 
 def test_a_damaged_file_of_a_bundle_costs_one_namespace_of_one_kind(tmp_path):
     warnings = []
-    facts = read(save(tmp_path, BUNDLE | {"cluster-resources/ingress/shop.json": '{"it'}), warnings.append)
+    facts = read(save(tmp_path, BUNDLE | {"cluster-resources/ingress/shop.json": '{"it'}), add_texts(warnings))
     assert facts.ingresses.origin.partial.namespaces == ("kube-system",)
     assert facts.deployments.gap() is None
     assert ["ingress/shop.json: it isn't valid JSON" in warning for warning in warnings] == [True]
@@ -101,7 +102,7 @@ def test_a_damaged_file_of_a_bundle_costs_one_namespace_of_one_kind(tmp_path):
 @pytest.mark.parametrize(("name", "text"), [("svc.json", "{"), ("more.yaml", yaml.safe_dump(as_list(SERVICE))[:-11])])
 def test_a_damaged_file_costs_only_its_own_kind(tmp_path, name, text):
     warnings = []
-    facts = read(save(tmp_path, {"all.json": as_list(SHOP, DNS, SERVICE), name: text}), warnings.append)
+    facts = read(save(tmp_path, {"all.json": as_list(SHOP, DNS, SERVICE), name: text}), warnings.extend)
     assert facts.services.value.missing == "a file of the dump with services is damaged"
     assert "shop" in [application.name for application in applications(facts)]
     assert f"but no Secrets\n{name}: " in examine_dump(facts, "dump", warnings).text
@@ -140,7 +141,7 @@ def test_without_nodes_the_date_is_the_last_that_an_object_saw(tmp_path):
 def test_limits_hold_for_all_files_together(tmp_path):
     warnings = []
     facts = read(
-        save(tmp_path, {"a.json": [SHOP] * 10, "b.json": [{}] * (dump_limits.MAX_OBJECTS - 9)}), warnings.append
+        save(tmp_path, {"a.json": [SHOP] * 10, "b.json": [{}] * (dump_limits.MAX_OBJECTS - 9)}), add_texts(warnings)
     )
     assert facts.deployments.value.cause == "failed"
     assert ["more than 200,000 objects" in warning for warning in warnings] == [True]
@@ -151,7 +152,7 @@ def test_a_cut_off_archive_fails_with_one_line(tmp_path):
     archive = tmp_path / "bundle.tar.gz"
     archive.write_bytes(archive.read_bytes()[:-200])
     warnings = []
-    assert read(archive, warnings.append).deployments.value.cause == "failed"
+    assert read(archive, add_texts(warnings)).deployments.value.cause == "failed"
     assert warnings == ["kubernetes: bundle.tar.gz: the archive is damaged. Copy it again"]
 
 
@@ -193,7 +194,7 @@ COSTLY = [
 def test_a_dump_that_takes_too_much_work_is_refused_until_the_owner_allows_it(tmp_path, cause, objects):
     warnings = []
     dump = save(tmp_path, {"all.json": [SHOP, *objects]})
-    assert read(dump, warnings.append, max_work=1_000_000).deployments.value.cause == "failed"
+    assert read(dump, add_texts(warnings), max_work=1_000_000).deployments.value.cause == "failed"
     line = f"more than 1,000,000 units of work, mostly for its {cause}. Raise sources.kubernetes.max_work"
     assert [line in warning for warning in warnings] == [True]
     assert read(dump, max_work=2_000_000).deployments.known
@@ -222,7 +223,7 @@ def test_long_names_in_an_archive_count_as_work(tmp_path):
         for number in range(200):
             archive.addfile(tarfile.TarInfo(f"{'a' * 3900}{number}"))
     warnings = []
-    read(tmp_path / "bundle.tar.gz", warnings.append, max_work=100_000)
+    read(tmp_path / "bundle.tar.gz", add_texts(warnings), max_work=100_000)
     assert ["mostly for its files" in warning for warning in warnings] == [True]
 
 
@@ -231,7 +232,7 @@ def test_an_archive_with_many_global_attributes_is_refused(tmp_path):
     with tarfile.open(tmp_path / "bundle.tar.gz", "w:gz", pax_headers=attributes) as archive:
         archive.addfile(tarfile.TarInfo("a.json"))
     warnings = []
-    read(tmp_path / "bundle.tar.gz", warnings.append)
+    read(tmp_path / "bundle.tar.gz", add_texts(warnings))
     assert warnings == ["kubernetes: bundle.tar.gz: the archive is damaged. Copy it again"]
 
 
@@ -242,7 +243,7 @@ def test_a_name_with_an_accent_is_read_whole_or_the_file_is_refused(tmp_path, en
     node = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}, "status": {"nodeInfo": {"osImage": "José"}}}
     (tmp_path / "dump.json").write_text(json.dumps(node, ensure_ascii=False), encoding)
     warnings = []
-    facts = read(tmp_path / "dump.json", warnings.append)
+    facts = read(tmp_path / "dump.json", add_texts(warnings))
     if problem:
         assert problem in str(warnings[0])
     else:

@@ -18,17 +18,16 @@ from kubefolio.authoring.unpublished.once_private import OncePrivate
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.unpublished.private_patterns import OPTION
 from kubefolio.authoring.written import list_unpublished
-from kubefolio.collect.callbacks import Uncounted
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import read_overrides
-from kubefolio.pipeline.rules import Problem, ReportProblems, Severity
 from kubefolio.pipeline.steps import MeasuredSite, Setup
 from kubefolio.rendering.prompts import render_prompt
 from kubefolio.support.errors import PageError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.page_text import list_todos, remove_todos, replace_todos
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 from kubefolio.support.terminal import is_owners_terminal, plain
 
 _TO_CHOOSE = "In each one's front matter, write 'private: true' to keep it out, or 'private: false' to publish it"
@@ -106,7 +105,7 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     shows_drafts = policy.is_serving and read_overrides().get("edition") != "public"
     drafts_and_excluded = list_unpublished(setup.config_file, shows_drafts=shows_drafts)
     files = PrivateFiles(setup.config_file, drafts_and_excluded, main.settings.private_docs)
-    advice = list(files.list_advice())
+    advice = list(map(_advise, files.list_advice()))
 
     last_build = find_memory(main.config_file, policy) / "docs.json"
     # A private site may show every file, so its preview shouldn't wait for a long Git history.
@@ -119,12 +118,15 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
 
     obstacles = _describe_obstacles(past, files, exposed_pages)
     if main.site.is_private:  # it leaks nothing, so the owner only hears what would stop the public site
-        advice += (f"{obstacle}. Until then, the public site can't be built" for obstacle in obstacles)
+        remedy = "Until then, the public site can't be built"
+        advice += (
+            replace(obstacle, severity=Severity.ADVICE, remedy=remedy, is_counted=False) for obstacle in obstacles
+        )
     elif obstacles:
-        raise PageError("\n".join(obstacles))
+        raise PageError(*obstacles)
     else:
-        advice += _describe_possible_leaks(past, files)
-    report(map(_advise, advice))
+        advice += map(_advise, _describe_possible_leaks(past, files))
+    report(advice)
 
     main_config = read_config(main.config_file) if is_translation else files.config
     site_url = str(main_config.get("site_url") or "")
@@ -161,15 +163,15 @@ def _hold_back_former_attachments(past: OncePrivate, files: PrivateFiles) -> Non
         files.hold_back(former_attachments)
 
 
-def _describe_obstacles(past: OncePrivate, files: PrivateFiles, exposed_pages: set[str]) -> list[str]:
-    """Return a line for each reason why no public site may be built.
+def _describe_obstacles(past: OncePrivate, files: PrivateFiles, exposed_pages: set[str]) -> list[Problem]:
+    """Return a problem for each reason why no public site may be built.
 
     That's a mistake such as an unclear `private:` mark, or pages that were private and that nothing keeps out now.
     """
-    obstacles = sorted(files.mistakes)
+    obstacles = sorted(files.mistakes, key=lambda mistake: mistake.text)
     if exposed_pages:
         names = _name_files(past.name(exposed_pages))
-        obstacles.append(f"what was private would be public now: {names}. {_TO_CHOOSE}")
+        obstacles.append(Problem(Severity.ERROR, f"what was private would be public now: {names}. {_TO_CHOOSE}"))
     return obstacles
 
 
@@ -226,7 +228,7 @@ def _add_private_files(left_out: LeftOut, setup: Setup, files: PrivateFiles, hel
 
 def _advise(text: str) -> Problem:
     """Return advice about private files. The site's record of its warnings doesn't count it, as that's public."""
-    return Problem(Severity.ADVICE, Uncounted(text))
+    return Problem(Severity.ADVICE, text, is_counted=False)
 
 
 def _drop_dotfiles(paths: Iterable[str]) -> Iterator[str]:
@@ -254,7 +256,7 @@ def leave_out_todos(markdown: str, path: str, names: ApplicationNames, report: R
     body = f"\n{markdown}"
     for line in list_todos(body):
         quoted = line if names.may_quote else "a TODO: note"
-        report([Problem(Severity.NOTE, f"docs/{names.mask_path(path)}: left out: {quoted}")])
+        report([Problem(Severity.NOTE, f"left out: {quoted}", f"docs/{names.mask_path(path)}")])
     return remove_todos(body)[1:]  # without the added line
 
 

@@ -19,11 +19,12 @@ from kubefolio.authoring.page_files import (
     read_leniently,
 )
 from kubefolio.authoring.unpublished.file_uses import FileUses, links_by_name
-from kubefolio.authoring.unpublished.private_mark import MarkReader
+from kubefolio.authoring.unpublished.private_mark import MarkReader, PrivateMark
 from kubefolio.authoring.unpublished.private_patterns import OPTION, PrivatePatterns, is_misplaced
 from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, PLUGIN, list_plugins, read_config, read_options
 from kubefolio.facts.values import mappings
 from kubefolio.support.page_text import blank_code
+from kubefolio.support.problems import Problem, Severity
 
 _WHOLE_PAGE = re.compile(r"\A---|^# ", re.MULTILINE)
 _FOUND_BY_NAME = re.compile(
@@ -51,15 +52,16 @@ class PrivateFiles:
         self._links_by_name = links_by_name(self.config)
         options = self._plugins.get(PLUGIN) or read_options(config_file)  # zensical.toml may leave them to mkdocs.yml
         self.patterns = PrivatePatterns(f"{patterns}\n{options.get(OPTION) or ''}", self.docs, self.all)
-        self.mistakes = set[str]()
+        self.mistakes = set[Problem]()
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
-            self.mistakes.add(f"{config_file.name}: nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'")
+            text = f"nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'"
+            self.mistakes.add(Problem(Severity.ERROR, text, config_file.name))
 
         self.meta_name: str = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
         reader = MarkReader(self.docs, self.all, self.meta_name)
         self.marked_folders = reader.list_private_folders()
-        # A mark is the value of `private:` for a file or its folder, or a message if that's unclear, which counts as
+        # A mark is the value of `private:` for a file or its folder, or the reasons if that's unclear, which count as
         # private. No mark overrides a pattern.
         marks = {path: reader.find_mark(path) for path in self.all - self.patterns.private}
         self.paths = self.patterns.private | {path for path, mark in marks.items() if mark}
@@ -78,23 +80,23 @@ class PrivateFiles:
         self.unmarked = {path for path, mark in marks.items() if mark is None and not is_hidden(path)}
         """The files that are public because nothing says otherwise."""
         self.unmarked.difference_update(self.paths, unpublished)
-        self.mistakes.update(self._describe_lookalikes())
+        self.mistakes.update(Problem(Severity.ERROR, text) for text in self._describe_lookalikes())
 
-    def _list_marked_public(self, marks: Mapping[str, bool | str | None]) -> set[str]:
+    def _list_marked_public(self, marks: Mapping[str, PrivateMark]) -> set[str]:
         """Return the pages that `private: false` applies to, and their translations."""
         pages = {path for path, mark in marks.items() if mark is False and path.endswith(PAGE_SUFFIXES)}
         if not pages:
             return pages
         return pages | {path for path in marks if pages.intersection(self.list_originals(path))}
 
-    def _describe_unclear_marks(self, marks: Mapping[str, bool | str | None]) -> Iterator[str]:
+    def _describe_unclear_marks(self, marks: Mapping[str, PrivateMark]) -> Iterator[Problem]:
         """Yield why marks are unclear. Drafts, backups such as `a.md~` and dotfiles stay out without a message."""
         for path, mark in marks.items():
-            if not isinstance(mark, str) or path in self._unpublished:
+            if not isinstance(mark, tuple) or path in self._unpublished:
                 continue
             is_backup = PAGE_OR_COPY.fullmatch(path) and not path.endswith(PAGE_SUFFIXES)
             if not (is_backup or is_hidden(path)):
-                yield from mark.splitlines()
+                yield from mark
 
     def _describe_lookalikes(self) -> Iterator[str]:
         """Yield a line for each folder with unmarked pages that differs from a private one by case or plural."""
@@ -218,7 +220,9 @@ class PrivateFiles:
         shared = self._uses.list_included(public)
         for path in self.paths.intersection([*shared, *self._uses.appended]):
             source = posixpath.normpath(f"docs/{shared[path]}") if path in shared else "auto_append"
-            self.mistakes.add(f"{source}: includes docs/{path}, which is private. Link to it instead")
+            self.mistakes.add(
+                Problem(Severity.ERROR, f"includes docs/{path}, which is private. Link to it instead", source)
+            )
         held.difference_update(shared, public, self.patterns.excepted)
         self.attachments.update(path for path in held if not path.endswith(PAGE_SUFFIXES))
         self.paths |= held - self.attachments

@@ -12,6 +12,7 @@ import yaml
 from kubefolio.authoring.page_files import PAGE_OR_COPY, read_leniently
 from kubefolio.support.front_matter import find_misspelt, parse_front_matter
 from kubefolio.support.page_text import FRONT_MATTER, blank_code
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.spelling import tidy
 from kubefolio.support.text import Mistake, TextError, line_at
 from kubefolio.support.yaml_nodes import construct, line_of, list_pairs
@@ -43,8 +44,8 @@ _UNCLEAR = (
     "'{key}' doesn't make anything private here. Write 'private: true' at the start of its line. "
     "If it means something else, add 'private: false'"
 )
-_Mark = bool | str | None
-"""Whether a file is private; a line for each reason why that's unclear; or None if nothing says."""
+PrivateMark = bool | tuple[Problem, ...] | None
+"""Whether a file is private; a problem for each reason why that's unclear; or None if nothing says."""
 
 
 class MarkReader:
@@ -53,20 +54,20 @@ class MarkReader:
     def __init__(self, docs: Path, files: Iterable[str], meta_name: str) -> None:
         """Take docs/, the paths of its files, and the name of those that mark a folder."""
         self._docs = docs
-        self._by_folder: dict[str, _Mark] = {}
+        self._by_folder: dict[str, PrivateMark] = {}
         for path in sorted(files):
             folder, name = posixpath.split(path)
             if name == meta_name and (mark := self._read(path)) is not None:
                 self._by_folder[folder] = mark
             elif not PAGE_OR_COPY.fullmatch(name) and _is_misnamed_mark(docs / path):
-                mistake = f"docs/{path}: only a file named {meta_name} can mark a folder. Rename it"
-                self._by_folder.setdefault(folder, mistake)
+                text = f"only a file named {meta_name} can mark a folder. Rename it"
+                self._by_folder.setdefault(folder, (Problem(Severity.ERROR, text, f"docs/{path}"),))
 
     def list_private_folders(self) -> list[str]:
         """Return the folders below docs/ that are marked as private."""
         return [folder for folder, mark in self._by_folder.items() if folder and mark is True]
 
-    def find_mark(self, path: str) -> _Mark:
+    def find_mark(self, path: str) -> PrivateMark:
         """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
         marks = [self._read(path)] if PAGE_OR_COPY.fullmatch(path) else []
         folder = path
@@ -77,12 +78,12 @@ class MarkReader:
         clear = [mark for mark in given if isinstance(mark, bool)]
         return True if clear[:1] == [True] else next(iter(given), None)
 
-    def _read(self, path: str) -> _Mark:
+    def _read(self, path: str) -> PrivateMark:
         read = read_private_mark if PAGE_OR_COPY.fullmatch(path) else read_folder_mark
         try:
             return read(read_leniently(self._docs / path))
         except TextError as error:
-            return "\n".join(f"docs/{path}:{line}: {why}" for line, why in error.mistakes)
+            return tuple(Problem(Severity.ERROR, why, f"docs/{path}", line) for line, why in error.mistakes)
 
 
 @lru_cache(maxsize=4096)

@@ -8,11 +8,10 @@ from pathlib import Path
 from kubefolio.authoring.links import list_targets
 from kubefolio.authoring.page_files import PAGE_SUFFIXES, is_hidden, list_docs, read_leniently
 from kubefolio.authoring.unpublished.left_out import LeftOut
-from kubefolio.collect.callbacks import Uncounted
 from kubefolio.collect.reading.last_data import make_private_folder
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.support.files import read_if_there, write_whole
 from kubefolio.support.page_text import blank_comments
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.terminal import plain
 
 _MAX_NAMES = 10
@@ -37,10 +36,10 @@ class PublicFiles:
         last = read_if_there(self._memory)
         new = self._paths.difference(last.decode(errors="replace").splitlines()) if last else set()
         if new and any(path.endswith(PAGE_SUFFIXES) for path in self._left_out.private):
-            yield Problem(Severity.ADVICE, Uncounted(f"newly public: {_name_some(sorted(new))}"))
+            yield Problem(Severity.ADVICE, f"newly public: {_name_some(sorted(new))}", is_counted=False)
         if self._left_out.withheld and (pages := list(filter(self._has_lost_a_file, self._pages))):
             text = "left out a private picture or file. To show it, move it to a public folder"
-            yield Problem(Severity.ADVICE, Uncounted(f"{_name_some(pages)}: {text}"))
+            yield Problem(Severity.ADVICE, f"{_name_some(pages)}: {text}", is_counted=False)
 
     def _has_lost_a_file(self, page: str) -> bool:
         written = blank_comments(read_leniently(self._left_out.docs / page))

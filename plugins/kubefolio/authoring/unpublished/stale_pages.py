@@ -8,10 +8,9 @@ from kubefolio.authoring.page_files import PAGE_SUFFIXES, name_original, read_le
 from kubefolio.authoring.page_macros import list_blocks
 from kubefolio.authoring.reference_blocks import ReferenceBlocks
 from kubefolio.authoring.unpublished.left_out import LeftOut
-from kubefolio.collect.callbacks import Uncounted
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.support.page_text import blank_todos
+from kubefolio.support.problems import Problem, Severity
 
 
 def judge_private_pages(left_out: LeftOut, links: CrossLinks, blocks: ReferenceBlocks) -> Iterator[Problem]:
@@ -25,7 +24,7 @@ def judge_private_pages(left_out: LeftOut, links: CrossLinks, blocks: ReferenceB
     if stale:
         pages = "1 private page names" if len(stale) == 1 else f"{len(stale)} private pages name"
         text = f"{pages} an application or a namespace that's gone. To see each line: kubefolio serve"
-        yield Problem(Severity.ADVICE, Uncounted(text))
+        yield Problem(Severity.ADVICE, text, is_counted=False)
 
 
 def _check_names(text: str, path: str, links: CrossLinks, blocks: ReferenceBlocks) -> Iterator[bool]:

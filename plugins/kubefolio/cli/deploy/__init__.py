@@ -36,7 +36,6 @@ from kubefolio.cli.deploy.writers.repository import find_remote
 from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.load import load_settings
 from kubefolio.config.settings import Settings, SourcesSettings
@@ -45,6 +44,7 @@ from kubefolio.facts.snapshot import PUBLIC_FILE
 from kubefolio.measures import CATALOGUE
 from kubefolio.model.zones import state_exposure
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from kubefolio.support.problems import ignore
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
 _AFTER_WARNINGS = "kubefolio doctor --deploy  # once you've dealt with the warnings"

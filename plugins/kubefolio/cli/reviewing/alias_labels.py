@@ -22,4 +22,5 @@ def explain_labels() -> list[Finding]:
             for alias, label in dict.fromkeys((*labels.by_alias.items(), *labels.by_namespace.items())):
                 name = ALIAS.sub(lambda part: table.get(part[0], "?"), alias)
                 lines.append(f"{prefix}{tr_known(label)} is {name} ({alias})")
-    return [*site.problems, Finding("ok", "\n".join(lines) or "No node or application has a private name")]
+    warnings = [Finding.of(problem, "warning") for problem in site.problems]
+    return [*warnings, Finding("ok", "\n".join(lines) or "No node or application has a private name")]

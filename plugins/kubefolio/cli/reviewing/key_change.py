@@ -16,7 +16,6 @@ from kubefolio.authoring.mentions import describe_mention, find_mentions
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
-from kubefolio.collect.callbacks import ignore
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.collect.recording.history import locate_private
 from kubefolio.collect.recording.recall import fingerprint_uptime, recall_uptime
@@ -54,6 +53,7 @@ from kubefolio.privacy.redact import Redactor
 from kubefolio.support.errors import SettingsError, SnapshotError
 from kubefolio.support.files import write_together
 from kubefolio.support.git_ignore import keep_line_ends
+from kubefolio.support.problems import Problem, ignore
 from kubefolio.support.programs import run
 from kubefolio.support.text import read_text
 
@@ -97,7 +97,7 @@ def change_key(old_file: Path) -> list[Finding]:
         settings = load_settings(CONFIG)
     table = read_table(AliasSettings(table=str(old_file)))
     old_key = b"" if table else read_text(old_file).strip().encode()
-    notices: list[str] = []
+    notices: list[Problem] = []
     new_key = _choose_new_key(settings, old_file, old_key, notices)
 
     translation = _Translation(old_key, new_key)
@@ -117,13 +117,13 @@ def change_key(old_file: Path) -> list[Finding]:
     for file in filter(is_encrypted, files):
         keep_line_ends(file)
 
-    notices += _list_losses(clusters, has_old_key=bool(old_key))
+    warnings = [*(notice.text for notice in notices), *_list_losses(clusters, has_old_key=bool(old_key))]
     step = "kubefolio snapshot" if Path(name_snapshot()).exists() else "kubefolio build"
     if not old_key and Path(ENCRYPTED_FILE).exists():
         step += " --accept-loss"
     changed = ", ".join(map(os.path.relpath, files)) or "no file"
     text = f"Changed {changed} to the new key.\nGive that key to CI as {KEY}, and to your pods"
-    return [Finding("ok", text, next=step), *(Finding("warning", notice) for notice in notices)]
+    return [Finding("ok", text, next=step), *(Finding("warning", warning) for warning in warnings)]
 
 
 def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str]:
@@ -138,7 +138,7 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
         yield "An encrypted branch only opens with the old key, which the collector's Secret kubefolio-aliases has"
 
 
-def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices: list[str]) -> bytes:
+def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices: list[Problem]) -> bytes:
     """Return this computer's key, which is created if there's none. Refuse keys that don't fit the site."""
     if has_key(settings.aliases):
         key = read_key(settings.aliases, ignore)
@@ -149,7 +149,7 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
             )
     if old_key:
         _refuse_wrong_old_key(settings, old_file, old_key)
-    key = read_key(settings.aliases, notices.append)
+    key = read_key(settings.aliases, notices.extend)
     if not has_key(settings.aliases):
         raise SettingsError(notices[-1])
     refuse_weak_key(key, locate_key(settings.aliases))
@@ -197,20 +197,20 @@ def _read_cluster(settings: Settings, translation: _Translation) -> FactSet:
         return replace(recall_uptime(settings, ignore, cluster), fingerprint=translation.fingerprint)
 
     catalogue = load_catalogue(settings.measures, settings.standard)
-    warnings: list[str] = []
+    problems: list[Problem] = []
     with working("Reading"):
         facts = read_sources(
             settings.sources,
             catalogue,
             datetime.now(UTC),
             ignore,
-            warnings.append,
+            problems.extend,
             recall=recall,
             splits=settings.applications.splits,
             exposure=settings.exposure,
             kinds=settings.kinds,
         )
-    refuse_unread(facts, "the site keeps its old key", warnings)
+    refuse_unread(facts, "the site keeps its old key", problems)
     return facts
 
 

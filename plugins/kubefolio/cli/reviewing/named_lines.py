@@ -16,9 +16,10 @@ from kubefolio.cli.terminal.output import Finding, Level
 from kubefolio.collect.edition import Edition
 from kubefolio.config.load import load_settings
 from kubefolio.privacy.decisions import FILE
-from kubefolio.privacy.findings import Place, conceal_in_path
+from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import Names
+from kubefolio.support.problems import Place
 from kubefolio.support.terminal import is_owners_terminal
 
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from typing import Literal
 
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem
+from kubefolio.support.terminal import plain_lines
 
 Level = Literal["ok", "warning", "error", "unverified", "skipped", "change"]
 INDENT = "    "
@@ -25,3 +27,10 @@ class Finding:
     """Starts at 1; 0 for the whole file."""
     next: str = ""
     """Next commands, one per line, each with an optional `  # ` comment."""
+
+    @classmethod
+    def of(cls, problem: Problem, level: Level, area: str = "") -> Finding:
+        """Return the line that shows a problem. Reports get its file if it has a line there."""
+        if problem.line:
+            return cls(level, plain_lines(problem.sentences), area, problem.file, problem.line)
+        return cls(level, plain_lines(problem.text), area)

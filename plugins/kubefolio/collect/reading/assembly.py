@@ -8,7 +8,6 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.collect.callbacks import Takeover, Uncounted, Warn
 from kubefolio.collect.edition import Edition, make_edition, make_redactor, write_aliases
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.fallback import fall_back
@@ -23,12 +22,12 @@ from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
-from kubefolio.facts.problems import name_cluster
 from kubefolio.facts.software import Software
 from kubefolio.measures import Catalogue
 from kubefolio.model.zones import has_only_git
 from kubefolio.privacy.redact import Redactor
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
 @frozen
@@ -56,7 +55,7 @@ def assemble_edition(
     settings: Settings,
     *,
     catalogue: Catalogue,
-    warn: Warn,
+    report: ReportProblems,
     policy: Policy,
     config_file: Path,
     records_history: bool,
@@ -71,8 +70,10 @@ def assemble_edition(
     """
     redactor = None  # the private edition has none
     if settings.edition == "public":
-        redactor = make_redactor(settings, _list_facts_with_names(clusters), warn)
-    edition = Edition(tuple(_prepare_cluster(unredacted, redactor, settings.software, warn) for unredacted in clusters))
+        redactor = make_redactor(settings, _list_facts_with_names(clusters), report)
+    edition = Edition(
+        tuple(_prepare_cluster(unredacted, redactor, settings.software, report) for unredacted in clusters)
+    )
     if redactor:
         edition = make_edition(edition.clusters, redactor)
         # Our catalogue's description of a listed program may name a hidden program, so it's reworded.
@@ -81,26 +82,24 @@ def assemble_edition(
 
     if redactor and not edition.facts.example:  # the demo has none of the owner's names
         edition = _add_remembered_names(edition, settings, clusters, list_last_data(config_file, policy))
-        write_aliases(settings, redactor, warn)
+        write_aliases(settings, redactor, report)
         for notice in redactor.list_notices():
-            warn(Uncounted(notice))
+            report([Problem(Severity.ADVICE, notice, is_counted=False)])
 
     if late_metrics:  # a preview holds the private facts too, until its metrics have arrived
         late_metrics.end_reading()
     clusters.clear()
-    recorder = Recorder(settings, edition, catalogue, warn, config_file)
+    recorder = Recorder(settings, edition, catalogue, report, config_file)
     edition = recorder.attach_histories(records=records_history and recorder.may_record(policy))
     if redactor:
         redactor.texts.free_memory()  # the redactor lives as long as the edition, whose `recall` uses it
-        edition = _check_replaced_clusters(edition, settings, policy, warn)
+        edition = _check_replaced_clusters(edition, settings, policy, report)
     return edition
 
 
-def prefix_with_cluster(cluster_name: str, callback: Warn) -> Warn:
-    """Return a callback that begins each message with a cluster's name. A site's only cluster has no name."""
-    if not cluster_name:
-        return callback
-    return lambda text: callback(name_cluster(cluster_name, text))
+def name_cluster(cluster_name: str, report: ReportProblems) -> ReportProblems:
+    """Return a function that reports problems as those of one cluster. A site's only cluster has no name."""
+    return lambda problems: report(replace(problem, cluster=cluster_name) for problem in problems)
 
 
 def _list_facts_with_names(clusters: Sequence[UnredactedCluster]) -> tuple[FactSet, ...]:
@@ -115,7 +114,10 @@ def _list_facts_with_names(clusters: Sequence[UnredactedCluster]) -> tuple[FactS
 
 
 def _prepare_cluster(
-    unredacted: UnredactedCluster, redactor: Redactor | None, owners_software: tuple[Software, ...], warn: Warn
+    unredacted: UnredactedCluster,
+    redactor: Redactor | None,
+    owners_software: tuple[Software, ...],
+    report: ReportProblems,
 ) -> Cluster:
     """Return a cluster as pages show it: redacted, completed from its fallback snapshot, and with the owner's software.
 
@@ -127,7 +129,7 @@ def _prepare_cluster(
     if fallback := unredacted.fallback:  # a live reading has failed
         if redactor:
             fallback = redactor.redact(fallback)
-        facts = fall_back(facts, fallback, prefix_with_cluster(unredacted.cluster.name, warn))
+        facts = fall_back(facts, fallback, name_cluster(unredacted.cluster.name, report))
         facts = _take_derived_fields(facts, fallback)
     facts = msgspec.structs.replace(facts, software=(*owners_software, *facts.software))
     return replace(unredacted.cluster, facts=facts)
@@ -176,7 +178,7 @@ def _add_remembered_names(
     return add_scan_names(edition, settings, sources_by_cluster, earlier_files)
 
 
-def _check_replaced_clusters(edition: Edition, settings: Settings, policy: Policy, warn: Warn) -> Edition:
+def _check_replaced_clusters(edition: Edition, settings: Settings, policy: Policy, report: ReportProblems) -> Edition:
     """Warn if the published site is of another cluster than this build has read, as after a reinstallation.
 
     The owner's pages may still have private names of the former cluster. If neither the last data nor an encrypted
@@ -192,8 +194,7 @@ def _check_replaced_clusters(edition: Edition, settings: Settings, policy: Polic
         id_in_history = cluster.last_states[-1].cluster if cluster.last_states else ""
         if id_in_site not in accepted_ids:
             text = "this replaces the site of another cluster, and lacks the applications that only that one had"
-            warn_of_cluster = prefix_with_cluster(cluster.name, warn)
-            warn_of_cluster(Takeover(text))
+            report([Problem(Severity.ADVICE, text, cluster=cluster.name, cause="takeover", is_counted=False)])
         former_ids = {id_in_site, id_in_history} - accepted_ids
         if edition.names_known == "all" and not former_ids <= edition.remembered_ids:
             edition = replace(edition, names_known="some")

@@ -9,7 +9,6 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Warn
 from kubefolio.collect.reading.fallback import stand_in
 from kubefolio.collect.reading.losses import find_restriction, find_shortfall, is_other_cluster, lists_nothing
 from kubefolio.collect.reading.named_kinds import complete_named
@@ -18,9 +17,10 @@ from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.support.errors import SnapshotError
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
-def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_loss: bool) -> FactSet:
+def complete_from(live: FactSet, files: Iterable[Path], report: ReportProblems, *, accepts_loss: bool) -> FactSet:
     """Return the live facts, completed from the first of the `files` that may be of the same cluster.
 
     Saved readings stand in for failed ones. They also stand in for kinds that the role may no longer list, or only
@@ -34,7 +34,7 @@ def complete_from(live: FactSet, files: Iterable[Path], warn: Warn, *, accepts_l
         try:
             saved = read_snapshot(file)
         except SnapshotError:
-            warn(f"{file}: the last data can't be read, so it's replaced")
+            report([Problem(Severity.ADVICE, f"{file}: the last data can't be read, so it's replaced")])
             continue
         if not is_other_cluster(saved, live):  # a reinstalled cluster must not show its predecessor's objects
             return _complete(live, saved, accepts_loss=accepts_loss)

@@ -9,7 +9,6 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.collect.callbacks import Warn
 from kubefolio.collect.reading.collected import open_newest
 from kubefolio.collect.reading.losses import is_other_cluster
 from kubefolio.collect.reading.named_kinds import complete_named
@@ -24,6 +23,7 @@ from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.prometheus.traffic import lacks_routes
 from kubefolio.support.errors import SettingsError, SnapshotError, SourceError
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
 def open_untracked(path: Path, aliases: AliasSettings) -> Snapshot:
@@ -63,9 +63,9 @@ def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot
     return recorded
 
 
-def fall_back(live: FactSet, snapshot: FactSet, warn: Warn) -> FactSet:
+def fall_back(live: FactSet, snapshot: FactSet, report: ReportProblems) -> FactSet:
     """Replace failed live readings by the snapshot's. Resources that are now forbidden or absent stay Missing."""
-    answers = _fall_back_on_answers(live.queries, snapshot.queries, warn, adds_traffic=lacks_routes(live))
+    answers = _fall_back_on_answers(live.queries, snapshot.queries, report, adds_traffic=lacks_routes(live))
     replacements: dict[str, Any] = {"queries": answers, "named_kinds": complete_named(live, snapshot, _replace_failed)}
     for name, reading in readings(live):
         if is_failure(reading.value):
@@ -89,7 +89,7 @@ def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:
 
 
 def _fall_back_on_answers(
-    live: Reading[QueryResult], recorded: Reading[QueryResult], warn: Warn, *, adds_traffic: bool
+    live: Reading[QueryResult], recorded: Reading[QueryResult], report: ReportProblems, *, adds_traffic: bool
 ) -> Reading[QueryResult]:
     """Return the live query results, with the snapshot's result for each query that failed."""
     known = {result.id: result for result in seen(recorded) if not isinstance(result.series, Missing)}
@@ -103,7 +103,7 @@ def _fall_back_on_answers(
         else:
             answers.append(result)
     for failure in sum_up_by_reason(failures):
-        warn(failure)
+        report([Problem(Severity.ADVICE, failure)])
     if adds_traffic and TRAFFIC in known:  # it wasn't asked for
         answers.append(msgspec.structs.replace(known[TRAFFIC], from_snapshot=True))
     return Reading(live.value if isinstance(live.value, Missing) else tuple(answers), live.origin)

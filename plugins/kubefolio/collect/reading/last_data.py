@@ -22,7 +22,6 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Warn, ignore
 from kubefolio.collect.policy import DEFAULT, Policy
 from kubefolio.collect.reading.completion import complete_from
 from kubefolio.collect.reading.losses import has_own_workloads, is_empty, is_other_cluster, list_lacking, lists_nothing
@@ -42,6 +41,7 @@ from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeco
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.files import cache_folder, write_whole
 from kubefolio.support.git_ignore import ignore_folder
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 from kubefolio.support.terminal import is_owners_computer
 
 _MAX_FILES = 8
@@ -155,7 +155,7 @@ class LastData:
         pattern = self.locate("*", sources_key).name
         return [file for file in list_last_data(self._config_file, self._policy) if file.match(pattern)]
 
-    def keep(self, live: FactSet, warn: Warn = ignore) -> FactSet:
+    def keep(self, live: FactSet, report: ReportProblems = ignore) -> FactSet:
         """Complete live facts from the last data where a reading failed, save the result, and return it.
 
         A build that saves no last data, as in CI, gets the live facts back. A failure to save only warns.
@@ -164,18 +164,19 @@ class LastData:
         if not self.is_kept:
             return live
         if live.queries.origin.is_pending:  # a preview is still reading Prometheus
-            return self._save_with_earlier_metrics(live, warn)
+            return self._save_with_earlier_metrics(live, report)
         file = self.locate(cluster_of(live))
         # `check` and `diff` read Git without the track record, and mustn't erase it for a site that shows it.
         if not policy.shows_last_data and wants_track_record(self._settings, self._config_file):
             live = _carry_track_record(live, file)
         # A preview has no --accept-loss, so it accepts a role that was narrowed, unless nothing can be listed.
         accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
-        facts = complete_from(live, self._list_files(self._sources_key), warn, accepts_loss=accepts_loss)
+        facts = complete_from(live, self._list_files(self._sources_key), report, accepts_loss=accepts_loss)
         try:
             self._save(facts, file)
         except (SnapshotError, OSError):
-            warn(f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written")
+            text = f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written"
+            report([Problem(Severity.ADVICE, text)])
         # A `build --into` that isn't strict saves in a separate folder.
         # A link lets the site's other builds scan for those names too.
         if self._is_site_on_owners_computer and policy.last_data:
@@ -184,7 +185,7 @@ class LastData:
                 (site_folder / file.name).symlink_to(file)
         return facts
 
-    def _save_with_earlier_metrics(self, live: FactSet, warn: Warn) -> FactSet:
+    def _save_with_earlier_metrics(self, live: FactSet, report: ReportProblems) -> FactSet:
         """Do what `keep` does, for live facts whose metrics a preview is still reading.
 
         Pending metrics are never saved, so the file gets the earlier ones again. The result has those too, if there
@@ -193,9 +194,9 @@ class LastData:
         earlier = self._find_saved_metrics(live)
         if earlier is None or isinstance(earlier.value, Missing):
             no_metrics = Reading[Any](NOT_RECORDED, Origin("prometheus", ""))
-            facts = self.keep(replace(live, queries=no_metrics), warn)
+            facts = self.keep(replace(live, queries=no_metrics), report)
             return replace(facts, queries=live.queries)
-        facts = self.keep(replace(live, queries=earlier), warn)
+        facts = self.keep(replace(live, queries=earlier), report)
         pending_origin = replace(earlier.origin, failure=PENDING)
         return replace(facts, queries=Reading(earlier.value, pending_origin))
 
@@ -315,10 +316,10 @@ class LastData:
 
 
 def keep_last_data(
-    live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, warn: Warn = ignore
+    live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, report: ReportProblems = ignore
 ) -> FactSet:
     """Complete a cluster's live facts from its last data where a reading failed, save the result, and return it."""
-    return LastData(settings, config_file, policy).keep(live, warn)
+    return LastData(settings, config_file, policy).keep(live, report)
 
 
 def make_private_folder(folder: Path) -> Path:

@@ -24,6 +24,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings, connect
 from kubefolio.sources.prometheus.proxy import uses_proxy
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem
 from kubefolio.support.progress import listen
 
 NOT_YET = Reading[QueryResult](PENDING, Origin("prometheus", "/api/v1/query", failure=PENDING))
@@ -37,7 +38,7 @@ class LiveFacts:
     """What the live sources of one cluster gave."""
 
     facts: FactSet
-    warnings: tuple[str, ...] = ()
+    problems: tuple[Problem, ...] = ()
     """Those of the sources."""
     is_starting: bool = False
     """Whether the site's own pod is shown as ready before it is."""

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from kubefolio.collect.callbacks import Progress, Warn, ignore
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.editions import Mark
@@ -18,7 +17,7 @@ from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.named_kinds import NamedKind, lose_kinds
 from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
-from kubefolio.facts.problems import SourceProblem, sum_up_charts
+from kubefolio.facts.problems import describe_error, sum_up_charts
 from kubefolio.measures import Catalogue
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.privacy.columns import list_columns
@@ -28,7 +27,8 @@ from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.support.errors import SourceError
 from kubefolio.support.files import cache_folder
-from kubefolio.support.progress import report_progress
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
+from kubefolio.support.progress import Progress, report_progress
 from kubefolio.support.terminal import is_ci_job
 
 if TYPE_CHECKING:
@@ -72,7 +72,7 @@ def read_sources(
     catalogue: Catalogue,
     now: datetime,
     progress: Progress,
-    warn: Warn,
+    report: ReportProblems,
     *,
     recall: Callable[[FactSet], Memory] | None = None,
     splits: tuple[Split, ...] = (),
@@ -85,12 +85,13 @@ def read_sources(
     """
     fields: dict[str, Any] = {}
     if sources.kubernetes:
-        fields |= kubernetes.read(sources.kubernetes, now, progress, warn, kinds)
+        fields |= kubernetes.read(sources.kubernetes, now, progress, report, kinds)
     if sources.gitops:
         # The cluster decides the named kinds. Git only needs them then to keep their objects out of its cache.
-        warn_of_named = ignore if sources.kubernetes else warn
+        report_of_named = ignore if sources.kubernetes else report
         fields = (
-            _read_gitops(sources.gitops, now, progress, warn, splits, kinds=kinds, warn_of_named=warn_of_named) | fields
+            _read_gitops(sources.gitops, now, progress, report, splits, kinds=kinds, report_of_named=report_of_named)
+            | fields
         )
     if kinds:
         from kubefolio.privacy.cells import clean_kind  # noqa: PLC0415  # few sites need it
@@ -144,35 +145,34 @@ def _read_gitops(
     source: GitopsSettings,
     now: datetime,
     progress: Progress,
-    warn: Warn,
+    report: ReportProblems,
     splits: tuple[Split, ...],
     *,
     kinds: Sequence[str],
-    warn_of_named: Warn,
+    report_of_named: ReportProblems,
 ) -> dict[str, Any]:
     from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
 
     origin = Origin("gitops", source.path or "/", now)
-    told: list[str] = []
+    problems: list[Problem] = []
     report_progress("following the repository's manifests")
     try:
-        repository = read_repository(source, cache_folder(), told.append, splits, kinds, warn_of_named)
+        repository = read_repository(source, cache_folder(), problems.extend, splits, kinds, report_of_named)
     except SourceError as error:
-        warn(SourceProblem.of_error("gitops", error))
+        report([describe_error("gitops", error)])
         failure = Missing(error.reason, "failed")
         return {
             **dict.fromkeys(GITOPS_FIELDS, Reading[Any](failure, origin)),
             "named_kinds": lose_kinds(kinds, failure, origin),
         }
     finally:
-        for warning in sum_up_charts(told):
-            warn(warning)
+        report(sum_up_charts(problems))
     progress("repository")
     over_limit = [problem for problem in repository.problems if problem.kind_of_problem == "limit"]
     for problem in over_limit[:_MAX_NAMED]:
-        warn(f"gitops: {problem.file}: {problem.message}")
+        report([Problem(Severity.ADVICE, f"gitops: {problem.file}: {problem.message}")])
     if others := over_limit[_MAX_NAMED:]:
-        warn(f"gitops: and {len(others)} more at a limit")
+        report([Problem(Severity.ADVICE, f"gitops: and {len(others)} more at a limit")])
     named = tuple(_add_origin(kind, origin) for kind in repository.named_kinds)
     return {**list_gitops_readings(repository, origin), "named_kinds": named}
 

@@ -7,16 +7,16 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Warn
 from kubefolio.facts.base import Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import is_full_name, list_full_names
 from kubefolio.facts.named_kinds import NamedKind
 from kubefolio.model.zones import has_only_git
 from kubefolio.support.language import Message
+from kubefolio.support.problems import ReportProblems
 
 
-def select_named(saved: FactSet, entries: Sequence[str], warn: Warn) -> FactSet:
+def select_named(saved: FactSet, entries: Sequence[str], report: ReportProblems) -> FactSet:
     """Return a snapshot's facts with the kinds that are named now, and warn of each that it lacks.
 
     A public snapshot only has the kinds whose counts the site uses. It lacks the others on purpose.
@@ -33,8 +33,7 @@ def select_named(saved: FactSet, entries: Sequence[str], warn: Warn) -> FactSet:
     for name in list_full_names(entries):
         reason = Missing(Message("the snapshot was saved without {kind}", kind=label(name)), "not-recorded")
         named.append(recorded.get(name) or NamedKind(name, Reading(reason, origin)))
-    for line in list_warnings(entries, named, {name: (kind.kind,) for name, kind in recorded.items() if kind.kind}):
-        warn(line)
+    report(list_warnings(entries, named, {name: (kind.kind,) for name, kind in recorded.items() if kind.kind}))
     return replace(saved, named_kinds=tuple(named))
 
 

@@ -12,7 +12,6 @@ from zlib import crc32
 import msgspec
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Remark, Warn, ignore
 from kubefolio.collect.edition import make_redactor
 from kubefolio.collect.reading.live import list_gitops_readings
 from kubefolio.config.settings import Settings, TrackRecordSettings
@@ -29,6 +28,7 @@ from kubefolio.sources.gitops.files.timeline import Timeline
 from kubefolio.support.cache import read_cached, write_cached
 from kubefolio.support.errors import SourceError
 from kubefolio.support.files import cache_folder
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 from kubefolio.support.progress import Wait, as_one_step
 
 if TYPE_CHECKING:
@@ -57,14 +57,14 @@ class Sampler:
         source: GitopsSettings,
         timeline: Timeline,
         recorded: Mapping[date, Sample],
-        warn: Warn,
+        report: ReportProblems,
     ) -> None:
         """Take a repository's timeline, and the samples of the history."""
         self._settings = settings
         self._track = settings.track_record or TrackRecordSettings()
         self._source = source
         self._timeline = timeline
-        self._warn = warn
+        self._report = report
         by_hand = source.applied_by_hand or ()
         self._options = _sum((source.path, source.environment, settings.decisions.names.hide, *by_hand))
         self._recorded = {day: sample for day, sample in recorded.items() if sample.options == self._options}
@@ -79,10 +79,11 @@ class Sampler:
         if self._track.since:
             return max(first, self._track.since + _DAY)
         if taken_over := self._timeline.taken_over:
-            self._warn(
+            text = (
                 f"track record: others made the commits before {taken_over}, so it starts there. Say when the "
                 f"repository became yours with this option: track_record: {{since: {taken_over}}}"
             )
+            self._report([Problem(Severity.ADVICE, text)])
             return taken_over + _DAY
         return first
 
@@ -93,7 +94,7 @@ class Sampler:
         samples = list(dropwhile(lambda sample: not sample.commit, known))
         lacks_commits = any(not (sample.commit or timeline.find_commit(sample.day)) for sample in samples)
         if len(days) <= 1 or lacks_commits:
-            self._warn(_SHALLOW if timeline.is_shallow else _YOUNG)
+            self._report([Problem(Severity.ADVICE, _SHALLOW if timeline.is_shallow else _YOUNG)])
         start = self._track.since or timeline.taken_over or date.min
         if samples and timeline.is_shallow and start < timeline.days[0] < samples[0].day:
             samples[0] = replace(samples[0], is_cut=True)
@@ -150,17 +151,17 @@ class Sampler:
             return
         from kubefolio.sources.gitops.reader import open_past  # noqa: PLC0415  # slow to import
 
-        self._warn(Remark(f"track record: reading past commits, {len(unread)} in all. Each is only read once"))
+        text = f"track record: reading past commits, {len(unread)} in all. Each is only read once"
+        self._report([Problem(Severity.NOTE, text)])
         deadline = time.monotonic() + self._track.timeout_s
         with open_past(self._source, cache_folder(), self._timeline.commits[-1]) as read_commit:
             for number, (commit, day) in enumerate(unread.items(), start=1):
                 with as_one_step(Wait(f"reading the track record, commit {number} of {len(unread)}")):
                     self._keep_sample(read_commit, commit, day)
                 if number < len(unread) and time.monotonic() > deadline:
-                    self._warn(
-                        f"track record: {len(self.list_unread(days))} of {len(days)} samples aren't read yet, and "
-                        "the next run continues with them. To allow more time, raise track_record.timeout_s"
-                    )
+                    text = f"track record: {len(self.list_unread(days))} of {len(days)} samples aren't read yet"
+                    advice = "the next run continues with them. To allow more time, raise track_record.timeout_s"
+                    self._report([Problem(Severity.ADVICE, f"{text}, and {advice}")])
                     return
 
     def _keep_sample(self, read_commit: Callable[[str], GitopsFacts], commit: str, day: date) -> None:
@@ -169,7 +170,7 @@ class Sampler:
             readings: dict[str, Any] = list_gitops_readings(read_commit(commit), Origin("gitops", ""))
         except SourceError as error:
             if error.reason != NOT_THERE:
-                self._warn(f"track record: the sample of {day} is left out: {error}")
+                self._report([Problem(Severity.ADVICE, f"track record: the sample of {day} is left out: {error}")])
                 return
             readings = {}
         facts = FactSet(**readings)

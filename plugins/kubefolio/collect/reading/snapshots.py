@@ -7,7 +7,6 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.collect.callbacks import ignore
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_MODE, decode_snapshot, encode_snapshot, is_encrypted
 from kubefolio.privacy.aliases import (
@@ -26,6 +25,7 @@ from kubefolio.support.errors import DamagedSnapshotError, LockedSnapshotError, 
 from kubefolio.support.files import write_whole
 from kubefolio.support.frozen import frozen
 from kubefolio.support.git_ignore import converts_line_ends
+from kubefolio.support.problems import ignore
 
 _FORMAT = 1
 

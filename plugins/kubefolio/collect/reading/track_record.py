@@ -16,7 +16,6 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from kubefolio.authoring.written import list_private
-from kubefolio.collect.callbacks import Warn
 from kubefolio.collect.reading.sampler import Sampler
 from kubefolio.collect.recording.history import is_other_history, skim_history
 from kubefolio.config.mkdocs_yml import read_config
@@ -32,6 +31,7 @@ from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.timeline import read_timeline
 from kubefolio.support.errors import SettingsError, SourceError
 from kubefolio.support.files import cache_folder
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 _MAX_PAST = 23
 """With the present, that's 24 commits."""
@@ -56,7 +56,9 @@ def wants_track_record(settings: Settings, config_file: Path) -> bool:
     return False
 
 
-def add_track_record(facts: FactSet, settings: Settings, now: datetime, warn: Warn, *, reads_past: bool) -> FactSet:
+def add_track_record(
+    facts: FactSet, settings: Settings, now: datetime, report: ReportProblems, *, reads_past: bool
+) -> FactSet:
     """Return the facts with their repository's track record; without `reads_past`, only of known samples."""
     source = settings.sources.gitops
     repository = next(iter(seen(facts.repository)), None)
@@ -68,14 +70,14 @@ def add_track_record(facts: FactSet, settings: Settings, now: datetime, warn: Wa
         timeline = read_timeline(locate_store(source, cache_folder()), repository.commit, now, owner, logs)
         if not timeline.commits:
             return facts
-        sampler = Sampler(settings, source, timeline, _recall(facts, settings), warn)
+        sampler = Sampler(settings, source, timeline, _recall(facts, settings), report)
         days = _choose_days(sampler.find_start(), timeline.days[-1])
         if reads_past:
             sampler.read(days)
         past = sampler.list_samples(days)
         present = sampler.take_present(facts, past, may_read=reads_past)
     except (SourceError, SettingsError) as error:  # the latter: hidden names need the alias key
-        warn(f"track record: {error}")
+        report([Problem(Severity.ADVICE, f"track record: {error}")])
         return facts
     repository = replace(repository, track_record=TrackRecord(past, present, len(sampler.list_unread(days))))
     return replace(facts, repository=replace(facts.repository, value=(repository,)))

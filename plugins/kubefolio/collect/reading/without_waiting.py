@@ -10,7 +10,6 @@ from functools import partial
 
 import msgspec
 
-from kubefolio.collect.callbacks import Remark, Warn
 from kubefolio.collect.reading.late_metrics import LateMetrics, LiveFacts, Question
 from kubefolio.collect.reading.live import add_metrics
 from kubefolio.collect.recording.recall import describe_memory, recall_uptime
@@ -26,6 +25,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
 from kubefolio.sources.prometheus.proxy import uses_proxy
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 BEING_READ = "Prometheus is still being read. The pages get its metrics when it's done"
 WAS_READ = "Prometheus has been read"
@@ -60,7 +60,7 @@ def read_without_waiting(
     settings: Settings,
     read_live: Callable[[Settings], LiveFacts],
     catalogue: Catalogue,
-    warn: Warn,
+    report: ReportProblems,
 ) -> LiveFacts:
     """Return what a cluster's other sources gave, with its metrics if they've arrived."""
     source = settings.sources.prometheus
@@ -69,7 +69,7 @@ def read_without_waiting(
         return late.hold(name, partial(read_live, settings))
 
     def prepare(cluster: FactSet) -> Callable[[], FactSet]:
-        memory = recall_uptime(settings, warn, cluster) if settings.history else NO_MEMORY
+        memory = recall_uptime(settings, report, cluster) if settings.history else NO_MEMORY
 
         def read() -> FactSet:
             queries = catalogue.queries
@@ -92,11 +92,13 @@ def read_without_waiting(
         return live
     details = (catalogue.queries, cluster_of(live.facts), *describe_memory(settings))
     facts = late.add(name, live.facts, Question(source, api, details), prepare)
-    _remark_on_metrics(late, name, facts, warn)
+    _remark_on_metrics(late, name, facts, report)
     return replace(live, facts=facts)
 
 
-def complete_snapshot(late: LateMetrics, name: str, facts: FactSet, catalogue: Catalogue, warn: Warn) -> FactSet:
+def complete_snapshot(
+    late: LateMetrics, name: str, facts: FactSet, catalogue: Catalogue, report: ReportProblems
+) -> FactSet:
     """Return the facts that `try` has saved, with their metrics if they've arrived; any other snapshot as it is."""
     source = _of_snapshot.get()
     if source is None:
@@ -109,13 +111,13 @@ def complete_snapshot(late: LateMetrics, name: str, facts: FactSet, catalogue: C
     facts = late.add(name, facts, Question(source.prometheus, source.kubernetes, is_final=True), prepare)
     if late.is_new(name):
         source.when_read(facts)
-    _remark_on_metrics(late, name, facts, warn)
+    _remark_on_metrics(late, name, facts, report)
     return facts
 
 
-def _remark_on_metrics(late: LateMetrics, name: str, facts: FactSet, warn: Warn) -> None:
+def _remark_on_metrics(late: LateMetrics, name: str, facts: FactSet, report: ReportProblems) -> None:
     """Say that Prometheus is being read, or that it's done. The rules warn of a failure."""
     if facts.queries.origin.is_pending:
-        warn(Remark(BEING_READ))
+        report([Problem(Severity.NOTE, BEING_READ)])
     elif late.is_new(name) and not all(is_failure(result.series) for result in seen(facts.queries)):
-        warn(Remark(WAS_READ))
+        report([Problem(Severity.NOTE, WAS_READ)])

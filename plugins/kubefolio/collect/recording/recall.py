@@ -5,7 +5,6 @@ from __future__ import annotations
 import hmac
 from functools import partial
 
-from kubefolio.collect.callbacks import Warn
 from kubefolio.collect.edition import find_lasting_key
 from kubefolio.collect.options import CollectingOptions
 from kubefolio.collect.recording.history import is_other_history, skim_history
@@ -16,17 +15,18 @@ from kubefolio.facts.past.traffic_history import recall_traffic
 from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.traffic import NO_TRAFFIC
 from kubefolio.privacy.decisions import Decisions
+from kubefolio.support.problems import ReportProblems
 
 _FINGERPRINT_BYTES = 5
 
 
-def recall_uptime(settings: CollectingOptions, warn: Warn, cluster: FactSet) -> Memory:
+def recall_uptime(settings: CollectingOptions, report: ReportProblems, cluster: FactSet) -> Memory:
     """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one."""
     past = skim_history(settings.history)
     is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
     downtime = (past[-1].down if is_ours else None) or {}
-    fingerprint = partial(fingerprint_uptime, find_lasting_key(settings, warn))
+    fingerprint = partial(fingerprint_uptime, find_lasting_key(settings, report))
     if settings.edition == "private":
         return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
     traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC

@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from kubefolio.collect.callbacks import Fault, Remark, Warn
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.kind_counts import list_used_counts
 from kubefolio.collect.policy import Policy
@@ -41,6 +40,7 @@ from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
 @frozen
@@ -50,7 +50,7 @@ class Recorder:
     settings: Settings
     edition: Edition
     catalogue: Catalogue
-    warn: Warn
+    report: ReportProblems
     config_file: Path
 
     def may_record(self, policy: Policy) -> bool:
@@ -58,7 +58,7 @@ class Recorder:
         if list_blockers(judge_sources(self.edition), policy):
             return False
         is_live = any(cluster.is_live for cluster in self.edition.clusters)
-        return is_live and may_record(self.settings, self.edition, self.warn, self.config_file)
+        return is_live and may_record(self.settings, self.edition, self.report, self.config_file)
 
     def attach_histories(self, *, records: bool) -> Edition:
         """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
@@ -82,19 +82,19 @@ class Recorder:
         last_states = past[-2:]
         if is_other_history(past, facts, settings.rebuilt_from):
             if cluster.is_live or cluster_of(facts) not in settings.rebuilt_from:  # else the owner is looking back
-                self.warn(Fault(describe_other_history(path, past[-1].cluster)))
+                self.report([Problem(Severity.UPKEEP, describe_other_history(path, past[-1].cluster))])
             past = NO_HISTORY
         elif records and cluster.is_live and not cluster.is_site_starting:
             has_public_site = bool(past and past[-1].measures)  # whose builds keep the history
             if is_worth_recording(facts):
                 del past  # recording reads it again, and years of it are too large to hold twice
-                with _writing_history(self.warn):
-                    record_state(cluster, settings, self.edition, self.catalogue, self.warn, self.config_file)
+                with _writing_history(self.report):
+                    record_state(cluster, settings, self.edition, self.catalogue, self.report, self.config_file)
                 past = skim_history(path, self.edition.recall)
             elif facts.edition == "public":
-                self.warn(f"{path}: nothing is recorded while a source can't be read")
+                self.report([Problem(Severity.ADVICE, f"{path}: nothing is recorded while a source can't be read")])
             elif not has_public_site:
-                with _writing_history(self.warn):
+                with _writing_history(self.report):
                     write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
         if settings.edition == "public" and settings.decisions.traffic == "hide":
             past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
@@ -102,26 +102,31 @@ class Recorder:
 
 
 @contextmanager
-def _writing_history(warn: Warn) -> Iterator[None]:
+def _writing_history(report: ReportProblems) -> Iterator[None]:
     """Report a history that can't be written, and go on."""
     try:
         yield
     except SnapshotError as error:
-        warn(Fault(error))
+        report([Problem(Severity.UPKEEP, str(error))])
 
 
-def may_record(settings: Settings, edition: Edition, warn: Warn, config_file: Path) -> bool:
+def may_record(settings: Settings, edition: Edition, report: ReportProblems, config_file: Path) -> bool:
     """Return whether this computer's aliases are those of a history that others share; if not, warn."""
     history = Path(settings.history)
     changed_key = describe_changed_key(edition.names, settings.aliases)
     if changed_key and may_be_committed(history, config_file):
-        warn(f"{history.name}: nothing is recorded. {changed_key}")
+        report([Problem(Severity.ADVICE, f"{history.name}: nothing is recorded. {changed_key}")])
         return False
     return True
 
 
 def record_state(
-    cluster: Cluster, settings: Settings, edition: Edition, catalogue: Catalogue, warn: Warn, config_file: Path
+    cluster: Cluster,
+    settings: Settings,
+    edition: Edition,
+    catalogue: Catalogue,
+    report: ReportProblems,
+    config_file: Path,
 ) -> None:
     """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
     name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
@@ -134,9 +139,10 @@ def record_state(
     write_history(path, facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public)
     if had_conflict:
         command = f"git add {shlex.quote(path.name)}"
-        warn(Remark(f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"))
+        text = f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"
+        report([Problem(Severity.NOTE, text)])
     if committed := describe_committed(path, is_public):
-        warn(committed)
+        report([Problem(Severity.ADVICE, committed)])
 
 
 def is_worth_recording(facts: FactSet) -> bool:

@@ -8,6 +8,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Target
 from kubefolio.privacy.aliases import if_public
 from kubefolio.privacy.names import Names
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.spelling import suggest
 
 _MAX_CHOICES = 3
@@ -62,11 +63,13 @@ class NameFilter:
             advice = "one of them as NAMESPACE/NAME"
         return f"'{self.mask(written)}' stands for several applications. Write {advice}"
 
-    def explain_unknown_application(self, written: str, *indexes: _Index) -> str:
-        """Return the text for a name that no application has in these clusters."""
+    def explain_unknown_application(self, written: str, *indexes: _Index) -> Problem:
+        """Return the problem with a name that no application has in these clusters."""
         likely = self.guess_application(written, *indexes)
         advice = f"Did you mean '{likely}'?" if likely else "Use its name on the Applications page of your preview"
-        return f"unknown application '{self.mask(written)[:80]}'. {advice}"
+        masked = self.mask(written)[:80]
+        text = f"unknown application '{masked}'"
+        return Problem(Severity.FAULT, text, remedy=advice, cause="unknown-name", subject=masked)
 
     def guess_application(self, written: str, *indexes: _Index) -> str:
         """Return the spelling that was probably meant, or nothing. An alias beside a misspelt name would reveal it."""

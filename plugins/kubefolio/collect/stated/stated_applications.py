@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Fault, Warn, ignore
 from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
 from kubefolio.collect.stated.stated_names import StatedNames, has_real_names
 from kubefolio.facts.base import Missing, attempt
@@ -14,6 +13,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, list_units
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.support.errors import SettingsError
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 
 _Place = tuple[str, str]
 
@@ -21,7 +21,7 @@ _Place = tuple[str, str]
 def state_applications(
     facts: FactSet,
     stated: StatedApplications,
-    warn: Warn = ignore,
+    report: ReportProblems = ignore,
     name_filter: NameFilter = NO_NAMES,
     clusters: Sequence[str] = (),
 ) -> FactSet:
@@ -34,10 +34,10 @@ def state_applications(
         return replace(facts, splits=stated.splits)
     aliased = [correction for correction in facts.corrections if ALIAS.search(repr(correction))]
     if aliased or any(ALIAS.search("/".join(_place(application))) for application in known):
-        warn = ignore  # an entry may name a workload or an image that has an alias
+        report = ignore  # an entry may name a workload or an image that has an alias
         name_filter = NO_NAMES
     names = StatedNames(known, name_filter, clusters, is_complete=has_real_names(facts))
-    corrector = _Corrector(known, names, warn, name_filter)
+    corrector = _Corrector(known, names, report, name_filter)
     for name, parts in stated.split.items():
         corrector.check_split(name, parts)
     for name, new_name in stated.rename.items():
@@ -57,10 +57,12 @@ def _place(application: Application) -> _Place:
 class _Corrector:
     """Collects corrections, and warns of those that can't apply."""
 
-    def __init__(self, known: Sequence[Application], names: StatedNames, warn: Warn, name_filter: NameFilter) -> None:
+    def __init__(
+        self, known: Sequence[Application], names: StatedNames, report: ReportProblems, name_filter: NameFilter
+    ) -> None:
         self.corrections: dict[_Place, Correction] = {}
         self._known = known
-        self._send = warn
+        self._report = report
         self._name_filter = name_filter
         self._names = names
         self._taken = set(map(_place, known))
@@ -70,7 +72,7 @@ class _Corrector:
         try:
             meant = [each for each in self._names.find(name) if isinstance(each, Application)]
         except SettingsError as error:
-            self._warn(option, key, str(error))
+            self._skip(option, key, str(error))
             return None
         return self._merged_into.get(meant[0], meant[0]) if meant else None
 
@@ -78,8 +80,9 @@ class _Corrector:
         """Return an application in each of its environments."""
         return [other for other in self._known if _place(other) == _place(application)]
 
-    def _warn(self, option: str, key: str, problem: str) -> None:
-        self._send(Fault(f"applications.{self._name_filter.locate(option, key)}: {problem}"))
+    def _skip(self, option: str, key: str, problem: str) -> None:
+        """Report an entry of the option that can't apply."""
+        self._report([Problem(Severity.UPKEEP, f"applications.{self._name_filter.locate(option, key)}: {problem}")])
 
     def _explain_part(self, whole: Application, kind: str, written: str, known: Iterable[str], source: str) -> str:
         is_public = all(
@@ -101,13 +104,13 @@ class _Corrector:
         whole = self._find(name, "split") if lacking else None
         if whole and name not in (whole.name, "/".join(_place(whole))):
             # A split decides which applications there are, so it comes before their other names.
-            self._warn("split", name, f"this option needs the full name. Write {self._name_filter.mask(whole.name)}")
+            self._skip("split", name, f"this option needs the full name. Write {self._name_filter.mask(whole.name)}")
         elif whole:
             names: list[str] = [workload.name for workload in whole.workloads]
             names = names or [parse_image(image).name for image in whole.images]
             for part in lacking:
                 others = (other for other in names if other != part)
-                self._warn("split", name, self._explain_part(whole, "workload", part, others, "its manifest"))
+                self._skip("split", name, self._explain_part(whole, "workload", part, others, "its manifest"))
 
     def rename(self, name: str, new_name: str) -> None:
         """Rename an application. Other entries may use either name."""
@@ -115,7 +118,7 @@ class _Corrector:
         if application is None or application.name == new_name:
             return
         if (application.namespace, new_name) in self._taken:
-            self._warn("rename", name, f"another application is called '{self._name_filter.mask(new_name)}'. Use merge")
+            self._skip("rename", name, f"another application is called '{self._name_filter.mask(new_name)}'. Use merge")
             return
         self._change(application, name=new_name)
         self._taken.add((application.namespace, new_name))
@@ -144,4 +147,4 @@ class _Corrector:
             if f"/{repository}".endswith(f"/{parse_image(wanted).repository}"):
                 self._change(application, image=image)
                 return
-        self._warn("version", name, self._explain_part(application, "image", wanted, images, "the application's page"))
+        self._skip("version", name, self._explain_part(application, "image", wanted, images, "the application's page"))

@@ -5,7 +5,6 @@ from itertools import product
 
 from msgspec.structs import replace
 
-from kubefolio.collect.callbacks import Fault, Warn
 from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
 from kubefolio.collect.stated.stated_names import StatedNames, has_real_names
 from kubefolio.facts.base import Missing, Untrusted, attempt
@@ -15,6 +14,7 @@ from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.support.errors import SettingsError
+from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 _Place = tuple[Untrusted, Untrusted]
 
@@ -24,14 +24,14 @@ def state_dependencies(
     stated: StatedDependencies,
     *,
     may_be_old: bool = False,
-    warn: Warn | None = None,
+    report: ReportProblems | None = None,
     name_filter: NameFilter = NO_NAMES,
     clusters: Sequence[str] = (),
 ) -> FactSet:
     """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
 
     Raises:
-        SettingsError: a name is ambiguous, or unknown although all applications were read. With `warn`, that entry is
+        SettingsError: a name is ambiguous, or unknown although all applications were read. With `report`, that entry is
             skipped instead.
     """
     bare = replace(facts, stated_edges=()) if facts.stated_edges else facts
@@ -60,9 +60,9 @@ def state_dependencies(
             using = find(users, user_name, f"dependencies.{action}")
             used = find(targets, used_name, f"dependencies.{action}", user_name) if using else []
         except SettingsError as error:
-            if warn is None:
+            if report is None:
                 raise
-            warn(Fault(f"{error} (the entry is skipped)"))
+            report([Problem(Severity.UPKEEP, f"{error} (the entry is skipped)")])
             continue
         edges += [Edge(*ends, is_removed=action == "remove") for ends in product(using, used)]
     return replace(facts, stated_edges=tuple(dict.fromkeys(edges)))

@@ -57,7 +57,7 @@ class StatedNames:
         is_elsewhere = written.rpartition("/")[0].partition("/")[0] in self._other_clusters
         if not meant and self._is_complete and not is_elsewhere:
             where = f"in the cluster {self._cluster}: " if self._cluster else ""
-            raise SettingsError(where + self._name_filter.explain_unknown_application(written, self._index))
+            raise SettingsError(where + self._name_filter.explain_unknown_application(written, self._index).text)
         name = written.rpartition("/")[2]
         is_former = all(isinstance(each, Application) and name in each.former_names for each in meant)
         if len(meant) > 1 and not (allows_successors and is_former):

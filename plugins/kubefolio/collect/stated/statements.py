@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from kubefolio.collect.callbacks import Warn, ignore
 from kubefolio.collect.options import Statements
 from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
 from kubefolio.collect.stated.stated_applications import state_applications
@@ -10,6 +9,7 @@ from kubefolio.collect.stated.stated_dependencies import state_dependencies
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.data.stated_backups import state_backups
 from kubefolio.model.zones import state_exposure
+from kubefolio.support.problems import ReportProblems, ignore
 
 
 def add_statements(
@@ -17,19 +17,19 @@ def add_statements(
     stated: Statements,
     *,
     may_be_old: bool = False,
-    warn: Warn = ignore,
+    report: ReportProblems = ignore,
     is_unattended: bool = False,
     name_filter: NameFilter = NO_NAMES,
 ) -> FactSet:
     """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
-    facts = state_applications(facts, stated.applications, warn, name_filter, stated.cluster_names)
+    facts = state_applications(facts, stated.applications, report, name_filter, stated.cluster_names)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
     return state_dependencies(
         facts,
         stated.dependencies,
         may_be_old=may_be_old,
-        warn=warn if is_unattended else None,
+        report=report if is_unattended else None,
         name_filter=name_filter,
         clusters=stated.cluster_names,
     )

@@ -11,9 +11,9 @@ from kubefolio.engines.mkdocs.other_plugins import share_look
 from kubefolio.engines.mkdocs.shared_blocks import share_blocks
 from kubefolio.engines.unused_options import UNUSED, name_unstyled, name_unused_metadata
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.rendering.look import SCRIPT, STYLESHEET, list_versions
 from kubefolio.rendering.portfolio.seo import build_head
+from kubefolio.support.problems import Problem, Severity
 
 
 def add_look(config: MkDocsConfig, content: Content) -> None:

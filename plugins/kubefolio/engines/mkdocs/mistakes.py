@@ -38,7 +38,7 @@ _BOX_PLACE = re.compile(rb"</main>|</body>|\Z")
 """Material's instant navigation replaces `main`, but keeps `body`."""
 _PREFIX = re.compile(r"^(?:WARNING -  )?kubefolio: |^Error \w+ page '.*':$")
 _PAGE = re.compile(r"(?:^|\B')((?:[^':\n]|\b'\b)+\.(?:md|markdown))[':]")
-"""How we and MkDocs name a page. The first one in a message has the mistake."""
+"""How MkDocs and other plugins name a page. The first one in a message has the mistake."""
 _NO_MISTAKES = re.compile(r"git|rss|^root$|^kubefolio$")
 """The loggers whose warnings stay in the terminal: those about uncommitted pages, and that of our advice."""
 
@@ -62,7 +62,7 @@ def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, fi
             raise
         path = page.file.src_uri
         if isinstance(error, KubefolioError | TemplateError):
-            text = describe_macro_mistake(Path(config.config_file_path), path, str(error))
+            text = describe_macro_mistake(Path(config.config_file_path), path, str(error)).text
         else:
             text = f"docs/{path}: {internals.find_failed_plugin(error)} failed: {type(error).__name__}: {error}"
         log.error(text)  # noqa: TRY400
@@ -113,15 +113,17 @@ def _is_shown(record: Logged, level: int = logging.WARNING) -> bool:
     return record.level >= (logging.ERROR if _NO_MISTAKES.search(record.logger) else level)
 
 
-def _find_built_pages(text: str, languages: Sequence[internals.Built]) -> Iterator[str]:
-    """Yield the HTML files that show the page that a message names, maybe with the folder of all pages."""
-    named = _PAGE.search(_PREFIX.sub("", text))
+def _find_built_pages(record: Logged, languages: Sequence[internals.Built]) -> Iterator[str]:
+    """Yield the HTML files that show the page that a message is about, maybe named with the folder of all pages."""
+    named = record.file
+    if not named and (in_text := _PAGE.search(_PREFIX.sub("", record.text))):
+        named = in_text[1]
     if not named:
         return
     for built in languages:
         docs = Path(built.config.docs_dir)
-        inside = named[1].removeprefix(f"{docs.name}/").removeprefix("docs/")
-        paths = (str(docs / named[1]), str(docs / inside))
+        inside = named.removeprefix(f"{docs.name}/").removeprefix("docs/")
+        paths = (str(docs / named), str(docs / inside))
         for file in built.files:
             source = find_source(file.page)
             if source and source.abs_src_path in paths:
@@ -155,7 +157,7 @@ class MistakeBoxes:
         self._of_rendering = [record for record in shown if record.page]
         between_pages = (record for record in shown if not record.page)
         self._of_whole_site = [
-            record._replace(page=page) for record in between_pages for page in _find_built_pages(record.text, languages)
+            record._replace(page=page) for record in between_pages for page in _find_built_pages(record, languages)
         ]
 
     def take_saved(self, records: Iterable[Logged], pages: Sequence[Path]) -> None:

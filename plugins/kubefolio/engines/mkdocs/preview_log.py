@@ -13,6 +13,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.utils import CountHandler, DuplicateFilter
 
 from kubefolio.engines.mkdocs import internals
+from kubefolio.engines.mkdocs.problems import find_problem
 
 _ENGINE = CountHandler.__module__.partition(".")[0]
 """The parent of its loggers: `mkdocs`, or `properdocs`."""
@@ -31,6 +32,8 @@ class Logged(NamedTuple):
     logger: str
     page: str
     """The absolute path of the HTML file that was being rendered; empty between pages."""
+    file: str = ""
+    """The owner's file that one of our problems is about."""
 
 
 def follow_build(config: MkDocsConfig) -> None:
@@ -71,7 +74,9 @@ class PreviewLog(logging.Filter):
             return logging.getLogger(_ENGINE).isEnabledFor(logging.DEBUG)
         config = _config.get()
         page = internals.find_current_page(config) if config else None
-        self._logged.append(Logged(text, record.levelno, record.name, page.file.abs_dest_path if page else ""))
+        built_page = page.file.abs_dest_path if page else ""
+        problem = find_problem(record)
+        self._logged.append(Logged(text, record.levelno, record.name, built_page, problem.file if problem else ""))
         first = self._records.setdefault(text, record)  # each language logs a page's mistakes
         is_known = text in self._printed or first is not record
         is_repeated = self._is_rebuilding and is_known and not text.startswith(_END_OF_BUILD)

@@ -9,14 +9,16 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
+from kubefolio.support.problems import Problem, Severity
+
 WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
 _LINK = re.compile(r"(?:(?<=\]\()|(?<=\]: )|(?<=#)|(?=#\w))[^)\s]+|(?<=\[)[^\]]+")
 OUTPUTS = (1, 2)
 """The descriptors of standard output and standard error."""
 
 
-def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) -> Iterator[str]:
-    """Yield page, link and reason of each warning. Its line isn't the owner's: we add front matter.
+def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) -> Iterator[Problem]:
+    """Yield a fault with page, link and reason for each warning. Its line isn't the owner's: we add front matter.
 
     Anchors can't be judged while metrics are pending, since their charts bring some.
     """
@@ -27,7 +29,7 @@ def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) ->
         line = "".join(lines[int(line_number) - 1 : int(line_number)])
         # Zensical counts in the text that macros have rendered, so the place may have something else.
         link = _LINK.match(line, int(column) - 1)
-        yield f"docs/{file}: {link[0] if link else 'a link'}: {text}"
+        yield Problem(Severity.FAULT, f"{link[0] if link else 'a link'}: {text}", f"docs/{file}")
 
 
 @contextmanager

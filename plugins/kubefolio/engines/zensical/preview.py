@@ -6,7 +6,7 @@ import logging
 import os
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
 from itertools import filterfalse
 from pathlib import Path
@@ -20,8 +20,9 @@ from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import WARNING, divert_output, list_broken_links
 from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
-from kubefolio.pipeline.rules import fold_alike, judge_pages
+from kubefolio.pipeline.rules import fold_alike
 from kubefolio.rendering.markdown_extension import Prose
+from kubefolio.support.problems import Problem
 from kubefolio.support.progress import Wait, report_progress
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
@@ -45,14 +46,14 @@ class MistakeLog(logging.Handler):
         self._on_log = on_log
         self._prose: Prose | None = None
         self._told: set[str] = set()
-        self._warnings: list[str] = []
+        self._warnings: list[Problem] = []
         self._waiting: list[tuple[int, str]] = []
 
     def emit(self, record: logging.LogRecord) -> None:
         """Keep a line of Zensical's log for `tell`, which runs in the thread of the command."""
         text = record.getMessage()
         if macro := MACRO.match(text):
-            self._waiting.append((logging.ERROR, describe_macro_mistake(self._config_file, macro[1], macro[2])))
+            self._waiting.append((logging.ERROR, describe_macro_mistake(self._config_file, macro[1], macro[2]).text))
         else:
             self._waiting.append((record.levelno, text))
 
@@ -65,9 +66,9 @@ class MistakeLog(logging.Handler):
         mistakes += ((logging.WARNING, text) for text in self._read_printed(with_anchors=with_anchors))
         is_settled = self._warnings == prose.warnings  # else a count would be told again as it grows
         self._warnings = list(prose.warnings)
-        folded = fold_alike(list(judge_pages(self._warnings))) if is_settled else []
-        for level, texts in ((logging.ERROR, prose.errors), (logging.WARNING, [problem.text for problem in folded])):
-            mistakes += [(level, text) for text in texts if text.startswith("docs/")]  # else its page isn't finished
+        mistakes += ((logging.ERROR, error.text) for error in _select_placed(prose.errors))
+        if is_settled:
+            mistakes += ((logging.WARNING, warning.text) for warning in fold_alike(_select_placed(self._warnings)))
         for level, text in mistakes:
             if text not in self._told:
                 self._told.add(text)
@@ -92,8 +93,14 @@ class MistakeLog(logging.Handler):
         self._unread = ""
         newest_report = reports[-1] if reports else ""  # each has all broken links, so earlier ones are out of date
         with suppress(OSError, IndexError):  # the page has changed again
-            yield from list_broken_links(newest_report, self._docs, with_anchors=with_anchors)
+            for link in list_broken_links(newest_report, self._docs, with_anchors=with_anchors):
+                yield link.text
         yield from filterfalse(_ROUTINE.match, printed.splitlines())
+
+
+def _select_placed(problems: Iterable[Problem]) -> list[Problem]:
+    """Return the problems that have their file. The others are of a page that isn't finished yet."""
+    return [problem for problem in problems if problem.file]
 
 
 @contextmanager

@@ -33,9 +33,9 @@ from kubefolio.engines.zensical.preview import (
 )
 from kubefolio.engines.zensical.workspace import name_docs, new_project
 from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.rules import Problem, Severity
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.support.errors import KubefolioError, PublishError
+from kubefolio.support.problems import Problem, Severity
 
 OnLog = Callable[[int, str], None]
 """Called with level and text of each log line."""
@@ -63,7 +63,7 @@ def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[
         content.check_site(project / "site", _list_expected(languages))
         shutil.copytree(project / "site", site, dirs_exist_ok=True)
     content.end()
-    return content.log.list_warnings()
+    return tuple(warning.text for warning in content.log.list_warnings())
 
 
 def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:

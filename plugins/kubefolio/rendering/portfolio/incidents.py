@@ -14,7 +14,7 @@ from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
 from kubefolio.claims.expectation import assume_minimum
-from kubefolio.claims.ledger import Claim, Place
+from kubefolio.claims.ledger import Claim
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.availability import Objective, read_window
 from kubefolio.measures.base import describe_minutes
@@ -38,6 +38,7 @@ from kubefolio.rendering.portfolio.projects import parse_front
 from kubefolio.support.errors import PageError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import current_language, day_and_month, month, tr, tr_known
+from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.spelling import read_time
 from kubefolio.support.text import Mistake, TextError, naming
 from kubefolio.support.yaml_nodes import child, line_of
@@ -98,7 +99,9 @@ def parse_incident(file: str, address: str, front: Mapping[str, Any], node: yaml
     try:
         day = date.fromisoformat(PurePosixPath(file).name[:10])
     except ValueError as error:
-        raise PageError(f"docs/{file}: the name must be a date. Rename it, as in 2026-11-08.md") from error
+        raise PageError(
+            Problem(Severity.ERROR, "the name must be a date. Rename it, as in 2026-11-08.md", f"docs/{file}")
+        ) from error
     parsed = parse_front(file, front, Front, node)
     with naming(f"docs/{file}", PageError):
         timeline = _read_times(parsed.timeline, day, child(node, "timeline"))

@@ -15,7 +15,7 @@ from kubefolio.facts.dependencies import Connection
 from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.kind_names import list_full_names, split_entry
 from kubefolio.facts.named_kinds import NamedKind
-from kubefolio.facts.problems import SourceProblem
+from kubefolio.facts.problems import describe_failure
 from kubefolio.facts.repository import (
     OTHER_REPOSITORY,
     ApplicationVersions,
@@ -62,6 +62,7 @@ from kubefolio.sources.gitops.follow.delivery import Delivery, Node, without_arc
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
 from kubefolio.support.errors import SourceError
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 
 if TYPE_CHECKING:
     from kubefolio.sources.gitops.describe.named_kinds import CustomCounts
@@ -97,15 +98,15 @@ class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
 def read(
     settings: GitopsSettings,
     cache_dir: Path | None,
-    warn: Callable[[str], None] = lambda _: None,
+    report: ReportProblems = ignore,
     splits: tuple[Split, ...] = (),
     named: Sequence[str] = (),
-    warn_of_named: Callable[[str], None] = lambda _: None,
+    report_of_named: ReportProblems = ignore,
 ) -> GitopsFacts:
     """Read a repository, or raise SourceError.
 
     `cache_dir` keeps fetched objects, parsed files, charts and what the log said between runs.
-    `warn` gets what Helm says when it fails.
+    `report` gets what Helm says when it fails.
     `named` is the option `kinds`, and `warn_of_named` gets a line for each entry that Git lacks.
     """
     with ExitStack() as stack:
@@ -118,7 +119,7 @@ def read(
             charts = RemoteCharts(
                 folder / "charts",
                 settings.chart_timeout_s,
-                warn,
+                report,
                 pull_s=settings.timeout_s,
                 render_s=settings.max_render_s,
             )
@@ -132,12 +133,15 @@ def read(
                 break
         for path in settings.applied_by_hand or ():
             if not _find_paths(repo, [path]):
-                warn(f"gitops: the repository has no folder {path}. Correct sources.gitops.applied_by_hand")
+                mistake = f"gitops: the repository has no folder {path}. Correct sources.gitops.applied_by_hand"
+                report([Problem(Severity.ADVICE, mistake)])
         if repo.work.has_run_out:
             problem = f"rendering takes more than {settings.max_work} units of work, so some applications are left out"
-            warn(SourceProblem("gitops", "chart", f"{problem}. Raise sources.gitops.max_work (for try: --max-work)"))
+            report(
+                [describe_failure("gitops", "chart", f"{problem}. Raise sources.gitops.max_work (for try: --max-work)")]
+            )
         if named:
-            facts = _add_named_kinds(facts, named, list(chain.from_iterable(map(repo.objects, files))), warn_of_named)
+            facts = _add_named_kinds(facts, named, list(chain.from_iterable(map(repo.objects, files))), report_of_named)
         documents = tuple(
             DeclaredDocument(
                 Untrusted(obj.file),
@@ -171,14 +175,14 @@ def read(
 
 
 def _add_named_kinds(
-    facts: GitopsFacts, named: Sequence[str], written: list[Obj], warn: Callable[[str], None]
+    facts: GitopsFacts, named: Sequence[str], written: list[Obj], report: ReportProblems
 ) -> GitopsFacts:
     from kubefolio.sources.gitops.describe import named_kinds  # noqa: PLC0415  # few sites need it
 
     deployed = named_kinds.Deployed(facts.repository, facts.declared, facts.sets)
     return msgspec.structs.replace(
         facts,
-        named_kinds=named_kinds.read_named_kinds(named, deployed, written, warn),
+        named_kinds=named_kinds.read_named_kinds(named, deployed, written, report),
         declared=named_kinds.forget_manifests(facts.declared),
         retired=named_kinds.forget_manifests(facts.retired),
     )

@@ -9,7 +9,7 @@ or only has that namespace.
 """
 
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from itertools import chain
 from pathlib import Path
@@ -21,7 +21,7 @@ from kubefolio.facts.base import Missing, Origin, Partial, Reading, Untrusted
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NOT_IN_DUMP
 from kubefolio.facts.kind_names import list_full_names
-from kubefolio.facts.problems import SourceProblem
+from kubefolio.facts.problems import describe_error
 from kubefolio.integrations import Kind
 from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.kubernetes.dump_contents import Contents, Part
@@ -32,6 +32,7 @@ from kubefolio.sources.kubernetes.lists import describe_partial
 from kubefolio.sources.kubernetes.objects import Listing
 from kubefolio.support.errors import SourceError
 from kubefolio.support.language import Message, mark
+from kubefolio.support.problems import ReportProblems, ignore
 
 NO_VERSION = Missing(mark("the dump lacks the output of kubectl version"), "not-dumped")
 SOME_NAMESPACES = Missing(mark("the dump has only some namespaces"), "not-dumped")
@@ -42,11 +43,11 @@ def read_dump(
     path: Path,
     kinds: Sequence[Kind],
     now: datetime,
-    warn: Callable[[str], None] = lambda _: None,
+    report: ReportProblems = ignore,
     max_work: float = math.inf,
     named: Sequence[str] = (),
 ) -> dict[str, Any]:
-    """Return the readings in a file, folder or archive, as of when it was saved. `warn` gets each damaged file.
+    """Return the readings in a file, folder or archive, as of when it was saved. `report` gets each damaged file.
 
     With the entries of the option `kinds` as `named`, the result also has the field `named_kinds`.
 
@@ -73,7 +74,7 @@ def read_dump(
     costly = {part.path for part in parts if part.is_damaged}
     for name, error in contents.errors.items():
         if name in costly or not dump.is_bundle:  # a bundle has files of all sorts
-            warn(SourceProblem.of_error("kubernetes", error))
+            report([describe_error("kubernetes", error)])
     modified = min(file.stat().st_mtime for file in list_files(path) if file.exists())
     saved = min(contents.last_seen or now, datetime.fromtimestamp(int(modified), UTC))  # a copy of a file looks new
     readings = {kind.field: dump.read(kind, saved) for kind in kinds}
@@ -81,7 +82,7 @@ def read_dump(
     version = (contents.version,) if contents.version else NO_VERSION
     fields: dict[str, Any] = {"version": Reading(version, Origin("kubernetes", "/version", saved, from_dump=True))}
     if of_named:
-        fields["named_kinds"] = of_named.read(dump, Origin("kubernetes", "", saved), warn)
+        fields["named_kinds"] = of_named.read(dump, Origin("kubernetes", "", saved), report)
     return fields | readings
 
 

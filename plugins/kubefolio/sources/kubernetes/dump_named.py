@@ -5,7 +5,7 @@ row, and are matched at the end.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
@@ -26,6 +26,7 @@ from kubefolio.sources.kubernetes.dump_text import Batch, decode_item
 from kubefolio.sources.kubernetes.named_objects import parse_row
 from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
 from kubefolio.support.language import Message
+from kubefolio.support.problems import ReportProblems
 
 _Type = tuple[str, str]
 """An API group and a Kind."""
@@ -109,12 +110,11 @@ class NamedContents:
         file.is_damaged = True
         file.lost_kinds = list_kinds_in(content)
 
-    def read(self, dump: _Dump, origin: Origin, warn: Callable[[str], None]) -> tuple[NamedKind, ...]:
+    def read(self, dump: _Dump, origin: Origin, report: ReportProblems) -> tuple[NamedKind, ...]:
         """Return the named kinds after the last file, and warn of each that the dump lacks."""
         named = tuple(self._read_kind(name, dump, origin) for name in list_full_names(self._entries))
         custom_types = [(group, kind) for group, kind in self._types if is_custom_group(group)]
-        for line in list_warnings(self._entries, named, spell_types(custom_types, self._kinds)):
-            warn(line)
+        report(list_warnings(self._entries, named, spell_types(custom_types, self._kinds)))
         return named
 
     def _read_kind(self, name: str, dump: _Dump, origin: Origin) -> NamedKind:

@@ -8,8 +8,8 @@ from typing import Any
 
 import yaml
 
-from kubefolio.support.errors import ProblemKind
 from kubefolio.support.frozen import frozen
+from kubefolio.support.problems import SourceFailure
 
 Entry = dict[str, Any]
 """The fields of a cluster, a user or a context."""
@@ -22,7 +22,7 @@ FILE_FIELDS = frozenset({"certificate-authority", "client-certificate", "client-
 class KubeconfigError(Exception):
     """The kubeconfig can't be used; the text says why and what to do, and has no credentials."""
 
-    kind: ProblemKind = "failed"
+    kind: SourceFailure = "failed"
 
 
 class _UnknownContextError(KubeconfigError):

@@ -3,7 +3,7 @@
 A kind is only requested once it's known to be a custom resource, so never one of an aggregated API.
 """
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from dataclasses import replace as replace_field
@@ -27,6 +27,7 @@ from kubefolio.sources.kubernetes.named_objects import parse_row
 from kubefolio.sources.kubernetes.objects import ListMetaWire
 from kubefolio.sources.named_kinds import Spellings, Tally, label, list_warnings
 from kubefolio.support.language import Message
+from kubefolio.support.problems import ReportProblems
 
 _TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 _VERBS_OF_A_CRD = ["delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"]
@@ -123,13 +124,12 @@ def read_tables(
     entries: Sequence[str],
     definitions: Reading[CustomResourceDefinition],
     namespaces: Sequence[str],
-    warn: Callable[[str], None],
+    report: ReportProblems,
 ) -> tuple[NamedKind, ...]:
     """Return the named kinds, and warn of each that can't be read. `namespaces` are tried for a forbidden one."""
     cluster = _Cluster(lister, definitions, namespaces)
     named = tuple(map(cluster.read, list_full_names(entries)))
-    for line in list_warnings(entries, named, cluster.list_spellings(entries)):
-        warn(line)
+    report(list_warnings(entries, named, cluster.list_spellings(entries)))
     return named
 
 

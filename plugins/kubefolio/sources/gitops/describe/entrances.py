@@ -21,6 +21,7 @@ from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.images import of_objects
 from kubefolio.sources.gitops.render.operated import describes_program
+from kubefolio.support.go_yaml import YamlError
 
 _KINDS = {kind.field: kind for kind in KINDS if kind.field in DeclaredNetwork.__struct_fields__}
 _NONE = (0, "0")
@@ -238,5 +239,5 @@ def _find_patched_tunnels(bases: Sequence[UnrenderedChart], place: Place) -> Ite
 def _parse_file(content: str) -> Body:
     try:
         return mapping(documents.parse(content))
-    except documents.YamlError:
+    except YamlError:
         return {}  # the tunnel then counts as one whose rules can't be read

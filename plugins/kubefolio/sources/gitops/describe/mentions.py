@@ -21,7 +21,7 @@ from kubefolio.sources.gitops.files.budget import spend_on_values
 from kubefolio.sources.gitops.files.repository import Build, Obj
 from kubefolio.sources.gitops.render.images import POD_PARENTS
 from kubefolio.sources.gitops.render.operated import describes_program
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 _ALIAS = re.compile(r"(?<=[\s\[{,:])\*[\w-]+")
 _UNUSED_BLOCK = re.compile(r"enabled: false|job_name:|conditions:|(http|icmp|ssh|tcp|tls)_?check")
@@ -310,5 +310,5 @@ def _prepare(settings: Plain, place: Place) -> Plain:
         return content
     try:
         return documents.parse(_ALIAS.sub("{}", content))  # aliases could make it grow
-    except documents.YamlError:
+    except YamlError:
         return content

@@ -4,7 +4,7 @@ A manifest lacks the plural and the scope of its kind. They come from its CRD, i
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -19,6 +19,7 @@ from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.gitops.files.repository import ARGO, Obj
 from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
 from kubefolio.support.language import Message
+from kubefolio.support.problems import ReportProblems
 
 _Cluster = tuple[int, Untrusted]
 _IN_CLUSTER = Untrusted("in-cluster")
@@ -33,7 +34,7 @@ class Deployed(NamedTuple):
 
 
 def read_named_kinds(
-    entries: Sequence[str], deployed: Deployed, written: Sequence[Obj], warn: Callable[[str], None]
+    entries: Sequence[str], deployed: Deployed, written: Sequence[Obj], report: ReportProblems
 ) -> tuple[NamedKind, ...]:
     """Return the named kinds, and warn of each that Git lacks. `written` are the objects in all its files."""
     definitions = _index_definitions(written)
@@ -47,8 +48,7 @@ def read_named_kinds(
         own = [(cluster, manifest) for cluster, manifest in manifests if (manifest.group, manifest.kind) == wanted]
         named.append(_describe_kind(name, own, definitions.get(name, {}), is_whole=_is_whole(deployed)))
     custom_types = types | {(obj.group, obj.kind) for obj in written if is_custom_group(obj.group)}
-    for line in list_warnings(entries, named, spell_types(custom_types, kinds)):
-        warn(line)
+    report(list_warnings(entries, named, spell_types(custom_types, kinds)))
     return tuple(named)
 
 

@@ -16,6 +16,7 @@ import tempfile
 import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from threading import Semaphore
 from typing import TypeVar
@@ -23,7 +24,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from kubefolio.facts.problems import CANNOT_PULL, CANNOT_RENDER, SourceProblem
+from kubefolio.facts.problems import CANNOT_PULL, CANNOT_RENDER, describe_failure
 from kubefolio.facts.repository import Chart
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import MAX_RENDER_S, spend
@@ -38,7 +39,8 @@ from kubefolio.sources.gitops.files.helm_program import (
 )
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.files import write_whole
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
+from kubefolio.support.problems import ReportProblems
 from kubefolio.support.processes import count_workers
 from kubefolio.support.threads import Pool, end_if_stopped, gather
 
@@ -135,7 +137,7 @@ class RemoteCharts:
         self,
         folder: Path,
         timeout_s: float,
-        warn: Callable[[str], None],
+        report: ReportProblems,
         *,
         pull_s: float = math.inf,
         render_s: float = MAX_RENDER_S,
@@ -143,7 +145,7 @@ class RemoteCharts:
         """Take the cache folder, and the limits for a Helm command, all failing pulls, and a release's CPU."""
         self._folder = folder.absolute()
         self._timeout_s = timeout_s
-        self._warn = warn
+        self._report = report
         self._pull_s = pull_s
         self._render_s = render_s
         self._wanted: dict[str, Request] = {}
@@ -179,20 +181,24 @@ class RemoteCharts:
                 wanted.append(request)
         self._wanted.clear()
         if wanted and not shutil.which("helm"):
-            self._warn(SourceProblem("gitops", "chart", f"pull_charts: {NOT_INSTALLED}"))
+            self._report([describe_failure("gitops", "chart", f"pull_charts: {NOT_INSTALLED}")])
             return False
         archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
-        warnings = self._pull_all(archives)
+        self._report_failures(CANNOT_PULL, self._pull_all(archives))
         pulled = []
         for request in wanted:
             if all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
                 pulled.append(request)
             else:
                 self._failures[hash_inputs(request)] = "Helm couldn't pull its chart"
-        warnings |= _run_all("rendering charts", self._render, pulled, _count_renderers())
-        for warning in sorted(warnings - {""}):
-            self._warn(SourceProblem("gitops", "chart", warning))
+        self._report_failures(CANNOT_RENDER, _run_all("rendering charts", self._render, pulled, _count_renderers()))
         return bool(wanted)
+
+    def _report_failures(self, failed_step: str, messages: set[str]) -> None:
+        """Report what Helm couldn't do in one step. A chart that worked has an empty message."""
+        for message in sorted(messages - {""}):
+            problem = describe_failure("gitops", "chart", message)
+            self._report([replace(problem, subject=failed_step)])
 
     def _locate(self, key: object, suffix: str) -> Path:
         return self._folder / f"{hash_inputs(key)}{suffix}"
@@ -299,7 +305,7 @@ class RemoteCharts:
             manifests = _parse_manifests(printed, self._render_s)
         except HelmCpuError:
             return f"Helm needs more than {self._render_s:g} s of CPU. Raise sources.gitops.max_render_s"
-        except (HelmError, documents.YamlError) as error:
+        except (HelmError, YamlError) as error:
             return str(error)
         write_whole(self._locate(request, ".manifests"), msgspec.msgpack.encode(manifests))
         return ""

@@ -19,7 +19,6 @@ from kubefolio.facts.kinship import GENERAL_CHARTS
 from kubefolio.facts.repository import MISSING_PATH, Chart, DocumentProblem, ProblemKind
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import Body, dotted, mapping, nested, string, text
-from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import (
     MAX_FILE_BYTES,
     LimitError,
@@ -37,7 +36,7 @@ from kubefolio.sources.gitops.files.revisions import Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.support.cache import Results, read_cached, write_cached
 from kubefolio.support.errors import SourceError
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, decode
 from kubefolio.support.progress import Ticker
 
 ARGO = "argoproj.io"
@@ -384,7 +383,7 @@ class Repo:
         if len(data) > MAX_FILE_BYTES:
             self.problem(path, 0, "limit", f"{TOO_LARGE}, so it wasn't read")
             return ""
-        return documents.decode(data)
+        return decode(data)
 
     def kustomization(self, folder: str) -> str | None:
         """Return a folder's kustomization file; a Flux Kustomization with that file name isn't one."""

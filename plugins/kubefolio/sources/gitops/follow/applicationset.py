@@ -22,7 +22,7 @@ from kubefolio.sources.gitops.follow.clusters import Cluster, list_needed, selec
 from kubefolio.sources.gitops.render import patches
 from kubefolio.sources.gitops.render.gotemplate import Library, Parsed, render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, go_value, map_strings, merged, sanitize
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 PLACEHOLDER = re.compile(r"\{\{([^{}]*)\}\}")
 LIVE = {
@@ -134,7 +134,7 @@ class Generator:
                 body = patches.merge(body, mapping(documents.parse(self.text(patch, params.values))))
         except GoTemplateError as error:
             raise UndecidableError(f"its template fails: {error}") from None
-        except documents.YamlError:
+        except YamlError:
             raise UndecidableError("its templatePatch doesn't render to valid YAML") from None
         if cluster := self._find_cluster(mapping(dotted(body, "spec.destination"))):
             body = merged(body, {"spec": {"destination": cluster.destination}})
@@ -183,7 +183,7 @@ class Generator:
     def list_params(self, generator: Body, _: int) -> list[Params]:
         try:
             extra = documents.parse(string(generator.get("elementsYaml")))
-        except documents.YamlError:
+        except YamlError:
             raise UndecidableError("its elementsYaml is only valid once it's rendered") from None
         elements = [*mappings(generator.get("elements")), *mappings(extra)]
         return [Params(element if self.go_template else flatten(element)) for element in elements]

@@ -29,7 +29,7 @@ from kubefolio.sources.gitops.render.kustomize import Kustomize
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError
 from kubefolio.sources.gitops.render.uncertain import forget_versions
 from kubefolio.sources.gitops.render.values import Values, as_nulls, parse_parameter
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 from kubefolio.support.versions import parse_semver
 
 BOOTSTRAPPED = "flux-system"
@@ -415,7 +415,7 @@ def resources(obj: Obj, providers: list[Obj], repo: Repo) -> Iterator[Obj]:
             bodies += [mapping(documents.parse(document.text)) for document in documents.split(printed)]
         except TemplateLimitError as error:
             raise LimitError(str(error)) from None
-        except (GoTemplateError, documents.YamlError):
+        except (GoTemplateError, YamlError):
             message = f"a template can't be rendered: ResourceSet {obj.name}"
             repo.problem(obj.file, obj.line, "template", message)
             return

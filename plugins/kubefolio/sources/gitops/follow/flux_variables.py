@@ -11,7 +11,7 @@ from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend, spend_characters, spend_on_text, spend_on_top_level
 from kubefolio.sources.gitops.files.repository import Obj
 from kubefolio.sources.gitops.files.yaml_output import is_unquoted
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 DISABLED = "kustomize.toolkit.fluxcd.io/substitute"
 _TOKEN = re.compile(r"(\$\$|\$\{|\})")
@@ -65,7 +65,7 @@ def _fill_value(value: Plain, fill_text: Callable[[str, str], str], field: str =
         return text
     try:
         return documents.parse(text)
-    except documents.YamlError:
+    except YamlError:
         return text
 
 

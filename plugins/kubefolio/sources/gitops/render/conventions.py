@@ -10,7 +10,7 @@ from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend_characters
 from kubefolio.sources.gitops.render.gotemplate import render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, map_strings, merged, to_yaml
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 APPLICATION_CHARTS = frozenset({"argocd-apps", "argocd-app-of-app"})
 """Charts that only create Argo CD Applications, from values whose format is known."""
@@ -71,7 +71,7 @@ def _parse_entry(entry: Plain) -> list[Plain]:
     spend_characters(len(entry))
     try:
         return _render_objects(entry, {}) or [entry]
-    except documents.YamlError:
+    except YamlError:
         return [entry]
 
 
@@ -79,7 +79,7 @@ def list_templated_items(values: Body) -> Iterator[Body]:
     """Yield the objects that `itemTemplates` in the values of argocd-apps render to, skipping templates that fail."""
     for entry in mappings(values.get("itemTemplates")):
         for item in mappings(entry.get("items")):
-            with suppress(GoTemplateError, documents.YamlError):
+            with suppress(GoTemplateError, YamlError):
                 yield from _render_objects(entry.get("template"), item)
 
 
@@ -93,7 +93,7 @@ def render_extra_objects(values: Body) -> Body:
     for item in sequence(written) or mapping(written).values():
         try:
             objects += _render_objects(item, {"Release": {"Namespace": ""}, "Values": values}, is_strict=True)
-        except (GoTemplateError, documents.YamlError):
+        except (GoTemplateError, YamlError):
             objects.append(item)
     return values | {"extraObjects": objects}
 
@@ -105,7 +105,7 @@ def read_app_of_app(values: Body) -> Body:
     for name, own in mapping(values.get("applications")).items():
         entry = merged(defaults, mapping(own))
         if entry.get("enabled") is True:
-            with suppress(GoTemplateError, documents.YamlError):
+            with suppress(GoTemplateError, YamlError):
                 applications[name] = _read_entry(entry, {"Values": values})
     return applications
 

@@ -48,7 +48,7 @@ from kubefolio.sources.gitops.render.template_functions import (
 )
 from kubefolio.sources.gitops.render.uncertain import forget_tags
 from kubefolio.sources.gitops.render.values import Values
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 APPS_CHART = {"applications": "Application", "applicationsets": "ApplicationSet"}
 ADDITIONAL = {"additionalApplications": "Application", "additionalApplicationSets": "ApplicationSet"}
@@ -378,7 +378,7 @@ class Helm:
         for document in documents.split(_JOINED_MARKER.sub("---\n", printed.replace("<no value>", ""))):
             try:
                 bodies = self._parse_objects(document.text)
-            except documents.YamlError as error:
+            except YamlError as error:
                 if error.kind == "limit":
                     self.unreadable(path, TemplateLimitError(str(error)), build)
                     return

@@ -32,7 +32,7 @@ from kubefolio.sources.gitops.render.remote_bases import describe_remote_base, d
 from kubefolio.sources.gitops.render.transformers import as_kustomization, edit_kustomization
 from kubefolio.sources.gitops.render.uncertain import forget_tags, forget_unrendered_images
 from kubefolio.sources.gitops.render.values import Values
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 
 REMOTE = re.compile(
     r"^(\w+://|[\w.-]+@[\w.-]+[:/]|git::|github\.com[/:]|gitlab\.com[/:]|bitbucket\.org[/:])|\?(ref|version)=|\.git(/|$)"
@@ -316,7 +316,7 @@ class Kustomize:
         inline = string(item.get("patch")) or (path if "\n" in path else "")
         try:
             bodies = [documents.parse(document.text) for document in documents.split(inline)]
-        except documents.YamlError:
+        except YamlError:
             return []
         return [body for body in bodies if isinstance(body, dict | list)]
 

@@ -24,7 +24,7 @@ from kubefolio.sources.gitops.files.budget import (
 from kubefolio.sources.gitops.files.patterns import Pattern
 from kubefolio.sources.gitops.files.yaml_output import write_scalar
 from kubefolio.support.arithmetic import exact_sum
-from kubefolio.support.go_yaml import Plain
+from kubefolio.support.go_yaml import Plain, YamlError
 from kubefolio.support.version_ranges import parse_range
 from kubefolio.support.versions import VersionNumber, parse_semver
 
@@ -232,7 +232,7 @@ def from_yaml(text: str) -> Plain:
     """Parse YAML; an error becomes a map, like in Helm."""
     try:
         return documents.parse(str(text))
-    except documents.YamlError:
+    except YamlError:
         return {"Error": "not YAML"}
 
 
