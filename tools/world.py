@@ -15,7 +15,7 @@ import click
 import urllib3
 import yaml
 
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import list_problems
@@ -121,7 +121,7 @@ def collect_loaded(server: ApiServer, now: datetime) -> FactSet:
             answer = {"gitVersion": version, "platform": "linux/amd64"}
             proxy.faults.set("^/version$", reply(Answer(200, json.dumps(answer).encode())))
         source = KubernetesSettings(kubeconfig=str(proxy.kubeconfig))
-        return collect(Settings(sources=SourcesSettings(kubernetes=source)), now)
+        return read_live(Settings(sources=SourcesSettings(kubernetes=source)), now)
 
 
 @click.command()

@@ -22,8 +22,9 @@ from examples.homelab.world.definitions import build_definitions
 from examples.homelab.world.inventory import load_cluster
 from examples.homelab.world.metrics import write_metrics
 from examples.homelab.world.names import NOW
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.collect.reading.track_record import add_track_record
+from kubefolio.collect.wanted import Wanted
 from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
 from kubefolio.facts.base import Reading
 from kubefolio.facts.cluster import Namespace, ServerVersion
@@ -108,7 +109,7 @@ def record_facts(stage: Stage, output: Path) -> None:
             prometheus=PrometheusSettings(url=stage.prometheus_url),
         )
         settings = Settings(sources=sources, kinds=_KINDS, track_record=TrackRecordSettings(timeout_s=600.0))
-        facts = collect(settings, stage.now, catalogue=load_catalogue(str(MEASURES)))
+        facts = read_live(settings, stage.now, Wanted(load_catalogue(str(MEASURES))))
     facts = add_track_record(facts, settings, stage.now, ignore, reads_past=True)
     facts = msgspec.structs.replace(
         facts, namespaces=_unnamed(facts.namespaces), version=without_endpoint(facts.version)

@@ -6,6 +6,7 @@ import pytest
 
 from kubefolio.authoring.unpublished.once_private import OncePrivate
 from kubefolio.authoring.unpublished.private import PrivateFiles
+from kubefolio.config.project import load_project
 from tests.authoring.test_private_files import PRIVATE, git, read
 
 pytestmark = pytest.mark.usefixtures("own_cache")
@@ -73,7 +74,9 @@ def test_only_the_files_that_were_private_are_exposed(tmp_path, witness, steps, 
         subprocess.run(["sh", "-ec", COMMANDS + step], cwd=tmp_path / "docs", check=True)
         if witness == "git":
             git(tmp_path, "init", "add -A", "commit -m Edit")
-        past = OncePrivate(config, PrivateFiles(config, ()), memories, with_git=witness == "git")
+        past = OncePrivate(
+            load_project(config), PrivateFiles(load_project(config), ()), memories, with_git=witness == "git"
+        )
         past.remember(is_stopped=False)
 
     assert {path for path in past.exposed if not path.endswith(".meta.yml")} == set(exposed.split())

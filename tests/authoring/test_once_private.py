@@ -19,6 +19,7 @@ from kubefolio.cli.setup.writers.join import plan_edits, save_edits
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.cli.setup.writers.team import without_person
 from kubefolio.collect.reading.last_data import find_last_data
+from kubefolio.config.project import load_project
 from kubefolio.sources.gitops.files.git import Blobs
 from kubefolio.support.files import cache_folder
 from tests.authoring.test_private_files import PRIVATE, git
@@ -310,10 +311,12 @@ def test_a_translation_was_private_with_its_original(site, path, mark):
     site.write(f"docs/{path}", f"{mark}# Enrutador\n")
     commit(site)
     config = site.folder / "mkdocs.yml"
-    assert path in PrivateFiles(config, ()).paths
+    assert path in PrivateFiles(load_project(config), ()).paths
     git(site.folder, "rm docs/router.md")
     site.write(f"docs/{path}", "# Enrutador\n")
     commit(site)
     with closing(Blobs(site.folder)) as blobs:
-        trail = CommitReader(config, PrivateFiles(config, ()), blobs).follow(lambda blob: scramble(blobs.read(blob)))
+        trail = CommitReader(load_project(config), PrivateFiles(load_project(config), ()), blobs).follow(
+            lambda blob: scramble(blobs.read(blob))
+        )
     assert path in trail.exposed

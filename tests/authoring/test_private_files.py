@@ -7,7 +7,6 @@ import yaml
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
-from kubefolio.authoring.empty_pages import prune_nav
 from kubefolio.authoring.menus import add_to_menu, prune_menu_files
 from kubefolio.authoring.own_texts import read_own_texts, read_prose
 from kubefolio.authoring.page_files import list_docs
@@ -15,7 +14,8 @@ from kubefolio.authoring.unpublished.attachments import remove_unused
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.written import spell_patterns
-from kubefolio.config.settings import Settings
+from kubefolio.config.project import load_project
+from kubefolio.engines.empty_pages import prune_nav
 from kubefolio.support.errors import SettingsError
 from tests.engines.sites import SmallSite
 
@@ -43,7 +43,7 @@ def read(folder, files, patterns="", **config):
     site.write("mkdocs.yml", yaml.safe_dump({"plugins": [{"kubefolio": {"private_docs": patterns}}], **config}))
     for path, text in files.items():
         site.write(f"docs/{path}", text)
-    return PrivateFiles(folder / "mkdocs.yml", ())
+    return PrivateFiles(load_project(folder / "mkdocs.yml"), ())
 
 
 def list_left_out(folder, files, **config):
@@ -237,8 +237,8 @@ def test_a_public_page_may_not_include_a_private_one(tmp_path, include):
 def test_what_private_pages_mention_excuses_no_name_in_the_scan(tmp_path):
     files = {"quill/a.md": "Quill", "b.md": "Kept [a](quill/a.md)"}
     read(tmp_path, files, "quill/", nav=[{"Quill": ["quill/a.md"]}])
-    config = tmp_path / "mkdocs.yml"
-    texts = " ".join((*read_own_texts(config, Settings(), tmp_path / "site"), *read_prose(config)))
+    project = load_project(tmp_path / "mkdocs.yml")
+    texts = " ".join((*read_own_texts(project, tmp_path / "site"), *read_prose(project)))
     assert "Kept" in texts
     assert "quill" not in texts.lower()
 

@@ -13,12 +13,13 @@ from click.testing import CliRunner, Result
 from msgspec import structs
 
 from kubefolio.cli import COMMANDS, GROUPS, main
-from kubefolio.collect.read import read_example, read_site
+from kubefolio.collect.read import read_example
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import NOT_RECORDED, Reading
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from kubefolio.rendering.components.notice import Site
 from tests.authoring.test_private_files import git
+from tests.editions import read_site
 from tests.rendering.single_cluster import render
 from tests.scenarios import scenario
 from tests.scenarios.moments import NOW

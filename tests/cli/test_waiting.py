@@ -15,8 +15,9 @@ import pytest
 from click.testing import CliRunner
 
 from kubefolio.cli import main
+from kubefolio.collect.stated.name_filter import ALL_NAMES
 from kubefolio.engines.zensical.output import list_broken_links
-from kubefolio.pipeline.rules import fold_alike, judge_pages
+from kubefolio.pipeline.rules import fold_alike
 from kubefolio.support.progress import listen
 from kubefolio.support.threads import Pool, gather
 from tests.cli.writers.test_beside import git
@@ -118,15 +119,17 @@ def test_the_remedy_for_absent_private_values_works(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize(("names", "lines"), [("aaaaa", 5), ("abc", 3), ("abcde", 1)])
 def test_many_unknown_names_have_one_cause_but_a_typo_keeps_its_place(names, lines):
-    mistakes = [f"docs/a.md:{line}: unknown application '{name}'. Use its name" for line, name in enumerate(names)]
-    assert len(fold_alike(list(judge_pages(mistakes)))) == lines
+    mistakes = [ALL_NAMES.explain_unknown_application(name) for name in names]
+    assert len(fold_alike(mistakes)) == lines
 
 
 @pytest.mark.parametrize(("place", "link"), [("1:14", "gone.md"), ("1:3", "a link"), ("9:1", "a link")])
 def test_zensicals_place_is_only_quoted_if_it_has_a_link(tmp_path, place, link):
     (tmp_path / "a.md").write_text("Una [alerta](gone.md)\n", "utf-8")
     printed = f"Warning: page does not exist\n ╭─[ a.md:{place} ]"
-    assert list(list_broken_links(printed, tmp_path)) == [f"docs/a.md: {link}: page does not exist"]
+    assert [problem.text for problem in list_broken_links(printed, tmp_path)] == [
+        f"docs/a.md: {link}: page does not exist"
+    ]
 
 
 @pytest.mark.slow

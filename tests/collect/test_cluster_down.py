@@ -11,13 +11,13 @@ import pytest
 
 from kubefolio.authoring.application_names import ApplicationNames
 from kubefolio.collect.policy import Policy
-from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.config.load import load_settings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.rendering.components.notice import Site, build_notices
 from kubefolio.support.files import cache_folder
+from tests.editions import read_site
 from tests.engines.sites import ENGINES, SmallSite
 from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment
@@ -102,7 +102,7 @@ def test_a_name_that_the_last_data_lacks_sends_nobody_to_the_dead_cluster(tmp_pa
     file = tmp_path / "mkdocs.yml"
     edition = read_site(load_settings(file), datetime.now(UTC), policy=Policy(is_serving=True), config_file=file)
     names = ApplicationNames(edition, "", "")
-    assert names.judge("ledger") == ""
+    assert names.judge("ledger") is None
     (advice,) = names.describe_unmatched()
     assert advice.endswith("Otherwise, check them against the Applications page")
 

@@ -15,7 +15,6 @@ import pytest
 from click.testing import CliRunner, Result
 
 from kubefolio.cli import main
-from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.live import MAX_TEXT
 from kubefolio.config.load import parse_settings
 from kubefolio.config.settings import Settings
@@ -29,6 +28,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.software import describe
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.support.errors import SettingsError
+from tests.editions import read_site
 from tests.forking import forked
 from tests.privacy import public
 from tests.privacy.test_planted import LISTED, planted_facts

@@ -14,7 +14,7 @@ import pytest
 
 from kubefolio.claims import NO_CLAIMS, parse_ledger
 from kubefolio.collect.edition import Edition, choose_cluster, list_site_problems
-from kubefolio.collect.read import read_example, read_site
+from kubefolio.collect.read import read_example
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import PLUGIN
 from kubefolio.facts.base import Missing, Reading
@@ -30,6 +30,7 @@ from kubefolio.rendering.pages.base import world_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
 from kubefolio.support.errors import LedgerError, SettingsError, SnapshotError
+from tests.editions import read_site
 from tests.privacy import edition, public
 from tests.rendering.components.inert import take_apart, to_html
 from tests.reports import add_texts

@@ -17,11 +17,11 @@ from click.testing import CliRunner
 from benchmarks.world import build_world
 from kubefolio.cli import main
 from kubefolio.cli.advice.disclosure import examine_histories
-from kubefolio.collect.read import read_site
 from kubefolio.collect.recording.history import read_history
 from kubefolio.config.load import load_settings
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from tests.collect.clones import KilledError, failing_write
+from tests.editions import read_site
 from tests.model.manifests import deployment, thing
 
 EXAMPLE = Path(__file__).parents[2] / "examples/homelab/history.jsonl"

@@ -134,7 +134,7 @@ def test_a_public_snapshot_keeps_corrections_of_aliased_names(corrected, entries
 
     private = corrected(**entries)
     saved = public(private, names=Choice(alias=("shop", "sessions")))
-    assert count_volumes(state_applications(saved, StatedApplications(**entries), pytest.fail)) == count_volumes(
+    assert count_volumes(state_applications(saved, StatedApplications(**entries), fail_at_problem)) == count_volumes(
         private
     )
 

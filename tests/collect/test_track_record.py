@@ -14,8 +14,6 @@ from click.testing import CliRunner
 from msgspec.structs import replace
 
 from kubefolio.cli import main
-from kubefolio.collect.edition import make_public
-from kubefolio.collect.read import read_site
 from kubefolio.config.load import load_settings
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.declared import list_unread
@@ -25,6 +23,7 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.track_record import build_chart, describe_dates
 from kubefolio.support.files import cache_folder
+from tests.editions import make_public, read_site
 from tests.reports import add_texts
 
 NOW = datetime(2026, 11, 22, tzinfo=UTC)
@@ -492,7 +491,7 @@ def test_every_platform_component_is_public_by_default():
     sample = Sample(NOW.date(), sightings=tuple(map(Sighting, LAYER_OF)))
     repository = replace(facts.repository.known[0], track_record=TrackRecord((sample,), sample))
     facts = replace(facts, edition="private", repository=replace(facts.repository, value=(repository,)))
-    edition = make_public(load_settings(CONFIG), facts, print)
+    edition = make_public(load_settings(CONFIG), facts)
     assert find_track_record(edition.facts).past == (sample,)
     assert [edition.recall(software) for software in LAYER_OF] == list(LAYER_OF)
 

@@ -10,6 +10,7 @@ from jinja2 import DebugUndefined, DictLoader, Environment, StrictUndefined, Tem
 
 from kubefolio.authoring.macro_mistakes import describe_macro_mistake
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
+from kubefolio.config.project import load_project
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
 from kubefolio.rendering.macros.pasted_code import PastedCode
@@ -164,7 +165,7 @@ def test_a_mistake_below_pasted_code_has_its_line(tmp_path, mistake):
     site.write("docs/index.md", page)
     with pytest.raises(TemplateError) as raised:
         render(page)
-    assert describe_macro_mistake(tmp_path / "mkdocs.yml", "index.md", str(raised.value)).startswith("docs/index.md:6:")
+    assert describe_macro_mistake(load_project(tmp_path / "mkdocs.yml"), "index.md", str(raised.value)).line == 6
 
 
 def test_a_mistake_between_other_delimiters_has_its_line(tmp_path):
@@ -172,7 +173,10 @@ def test_a_mistake_between_other_delimiters_has_its_line(tmp_path):
     site.write("mkdocs.yml", "plugins: [macros: {j2_variable_start_string: '[[', j2_variable_end_string: ']]'}]")
     site.write("docs/index.md", "{{ item }} `[[ item ]]`\n[[ item ]]")
     problem = "'item' is undefined"
-    assert describe_macro_mistake(tmp_path / "mkdocs.yml", "index.md", problem) == f"docs/index.md:2: {problem}"
+    assert (
+        describe_macro_mistake(load_project(tmp_path / "mkdocs.yml"), "index.md", problem).text
+        == f"docs/index.md:2: {problem}"
+    )
 
 
 COMMAND = "kubectl get secret -o go-template='{{ .data.user }}' ${#list[@]} {{ item }} {{ config.x }} {{ files }}"

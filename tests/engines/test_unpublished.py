@@ -14,7 +14,8 @@ import yaml
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.written import list_unpublished
 from kubefolio.collect.policy import Policy
-from kubefolio.pipeline.content import Content
+from kubefolio.config.project import load_project
+from kubefolio.pipeline.build import Build
 from kubefolio.support.page_text import blank_todos, remove_todos
 from tests.engines.sites import ENGINES, SmallSite
 from tests.scenarios.small_example import SMALL, write_small_example
@@ -217,9 +218,9 @@ def test_a_preview_shows_drafts_unless_it_shows_what_visitors_get(tmp_path, monk
     for name, front in (("a", DRAFT), ("b", ""), ("c", "")):
         site.write(f"docs/{name}.md", unfinished(front))
     monkeypatch.setenv("KUBEFOLIO_EDITION", edition)
-    content = Content(Policy(is_serving=True))
-    content.begin(tmp_path / "mkdocs.yml", None, "en", ())
-    assert content.left_out.unpublished == left_out
+    build = Build(Policy(is_serving=True))
+    build.begin(load_project(tmp_path / "mkdocs.yml"), "en", ())
+    assert build.left_out.unpublished == left_out
 
 
 def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
@@ -227,7 +228,7 @@ def test_a_blog_that_publishes_its_drafts_keeps_them(tmp_path):
     site.write("mkdocs.yml", "plugins:\n  - material/blog: {blog_dir: ., draft: true}\n")
     for path in ("posts/a.md", "projects/b.md"):
         site.write(f"docs/{path}", unfinished(DRAFT))
-    assert list_unpublished(tmp_path / "mkdocs.yml") == {"projects/b.md"}
+    assert list_unpublished(load_project(tmp_path / "mkdocs.yml")) == {"projects/b.md"}
 
 
 @pytest.mark.parametrize(

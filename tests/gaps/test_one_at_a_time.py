@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from benchmarks.facts import CORE, read_objects
 from kubefolio.cli import main
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.collect.recording.states import take_state
 from kubefolio.config.settings import Settings, SourcesSettings
@@ -164,7 +164,7 @@ def commit_days(folder, *days):
             file.unlink()
         texts = {name: body if isinstance(body, str) else yaml.safe_dump(body) for name, body in files.items() if body}
         repository.commit(texts, f"Day {day}")
-        facts.append(collect(settings, START + timedelta(days=day)))
+        facts.append(read_live(settings, START + timedelta(days=day)))
     return facts
 
 

@@ -28,6 +28,7 @@ from tests.real.servers.etcd import removing_new_objects
 from tests.real.servers.network import add_host
 from tests.real.servers.process import wait_until
 from tests.real.servers.traefik import build_traefik
+from tests.reports import fail_at_problem
 
 URL = "http://cloudflared.tunnel.svc:2000"
 TO_TRAEFIK = "https://traefik.traefik.svc.cluster.local"
@@ -107,7 +108,7 @@ def answers(cluster, settings):  # noqa: ARG001
 
 
 def read(settings):
-    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, pytest.fail))
+    return FactSet(**kubernetes.read(settings, datetime.now(UTC), lambda _: None, fail_at_problem))
 
 
 @pytest.fixture(scope="module")

@@ -11,7 +11,7 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.read import collect, read_example
+from kubefolio.collect.read import read_example, read_live
 from kubefolio.collect.recording.states import take_state
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
@@ -69,7 +69,9 @@ def test_commits_deployments_and_outages_give_the_four_metrics(tmp_path: Path) -
     repository.commit(files, "Open the shop", "2026-09-01T12:00:00Z")
     for number, date in enumerate(("2026-11-08T03:01:00Z", "2026-11-12T09:00:00Z", "2026-11-21T10:00:00Z")):
         repository.commit({"shop/page.yaml": f"{files['shop/page.yaml']}data: {{n: '{number}'}}\n"}, "Change it", date)
-    read = collect(Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(repository.root)))), at(22, "12:00"))
+    read = read_live(
+        Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(repository.root)))), at(22, "12:00")
+    )
     facts = deployed(at(1, "12:00"), at(8, "03:05"), at(12, "09:20"), at(13, "08:00"))
     assert metrics(msgspec.structs.replace(facts, history=read.history)) == {
         "deployments": "4",

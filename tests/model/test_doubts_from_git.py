@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.applications import applications
 from kubefolio.model.dependencies.waves import index_main_waves
@@ -123,7 +123,7 @@ def test_a_sign_in_service_is_used_in_git_and_in_the_cluster_alike(tmp_path):
     ]
     login = application("id/login")
     (tmp_path / "dump.json").write_text(json.dumps([*shop, *login]))
-    from_dump = collect(
+    from_dump = read_live(
         Settings(sources=SourcesSettings(kubernetes=KubernetesSettings(dump=str(tmp_path / "dump.json")))),
         datetime.now(UTC),
     )

@@ -5,27 +5,29 @@ from pathlib import Path
 import pytest
 
 from kubefolio.collect.policy import Policy
-from kubefolio.pipeline.content import Content
+from kubefolio.config.project import load_project
+from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.inputs import WatchedFiles
 from tests.scenarios.named_deployment import write_deployment
 
 DUMP = {"sources": {"kubernetes": {"dump": "dump"}}}
 
 
-def list_warned(content):
-    return [warning.text for warning in content.log.list_warnings()]
+def list_warned(build):
+    return [warning.text for warning in build.log.list_warnings()]
 
 
 @pytest.fixture
-def content(tmp_path, monkeypatch):
+def build(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("KUBECONFIG", "kubeconfig")
     write_deployment(Path("dump/all.yaml"), "basket")
-    return Content(Policy(is_serving=True))
+    return Build(Policy(is_serving=True))
 
 
-def read(content, options):
-    return content.begin(Path("mkdocs.yml"), DUMP | options, "en", None).edition
+def read(build, options):
+    build.begin(load_project(Path("mkdocs.yml"), DUMP | options), "en", None)
+    return build.edition
 
 
 @pytest.mark.slow
@@ -46,16 +48,16 @@ def read(content, options):
     ],
     ids=str,
 )
-def test_an_option_of_the_facts_reads_them_once(content, options):
-    before = read(content, {})
-    after = read(content, options)
+def test_an_option_of_the_facts_reads_them_once(build, options):
+    before = read(build, {})
+    after = read(build, options)
     assert after is not before
-    assert read(content, options) is after
+    assert read(build, options) is after
 
 
 @pytest.mark.parametrize("options", [{"portfolio": {"name": "Ann"}}, {"network": "LAN"}, {"look": False}], ids=str)
-def test_an_option_of_the_pages_reads_nothing(content, options):
-    assert read(content, {}) is read(content, options)
+def test_an_option_of_the_pages_reads_nothing(build, options):
+    assert read(build, {}) is read(build, options)
 
 
 @pytest.mark.slow
@@ -70,45 +72,45 @@ def test_an_option_of_the_pages_reads_nothing(content, options):
         ({"measures": "own.yml"}, "own.yml", "measures: [{id: my.up, title: Up, definition: Up., query: sum(up)}]"),
     ],
 )
-def test_a_file_of_the_facts_is_watched_and_reads_them_once(content, options, file, text):
+def test_a_file_of_the_facts_is_watched_and_reads_them_once(build, options, file, text):
     Path("own.yml").write_text("# nothing yet\n")
-    before = read(content, options)
-    assert not content.watched.have_changed()
+    before = read(build, options)
+    assert not build.watched.have_changed()
     Path(file).write_text(text)
-    assert content.watched.have_changed()
-    after = read(content, options)
+    assert build.watched.have_changed()
+    after = read(build, options)
     assert after is not before
-    assert read(content, options) is after
-    assert not content.watched.have_changed()
+    assert read(build, options) is after
+    assert not build.watched.have_changed()
 
 
 @pytest.mark.parametrize(("file", "text"), [("kubeconfig", "current-context: other"), ("key", "0123456789abcdef" * 4)])
-def test_another_kubeconfig_or_alias_key_counts_at_the_next_build(content, file, text):
+def test_another_kubeconfig_or_alias_key_counts_at_the_next_build(build, file, text):
     options = {"aliases": {"key_file": "key"}}
-    before = read(content, options)
+    before = read(build, options)
     Path(file).write_text(text)
-    assert read(content, options) is not before
+    assert read(build, options) is not before
 
 
-def test_another_engine_asks_for_a_restart(content):
-    read(content, {})
-    read(content, {"engine": "zensical"})
-    assert list_warned(content) == ["engine: to use another one, stop this and run: kubefolio serve"]
+def test_another_engine_asks_for_a_restart(build):
+    read(build, {})
+    read(build, {"engine": "zensical"})
+    assert list_warned(build) == ["engine: to use another one, stop this and run: kubefolio serve"]
 
 
 @pytest.mark.parametrize("file", ["own.py", "team.yml", "rack.yml", "dump/part.md"])
-def test_the_files_of_macros_are_watched(content, file):
+def test_the_files_of_macros_are_watched(build, file):
     options = {"module_name": "own", "include_yaml": ["team.yml", {"rack": "rack.yml"}], "include_dir": "dump"}
-    content.watched.add_macros(Path(), Path("docs"), options)
+    build.watched.add_macros(Path(), Path("docs"), options)
     Path(file).write_text("# new")
-    assert content.watched.have_changed()
+    assert build.watched.have_changed()
 
 
-def test_each_build_says_why_a_source_failed(content):
+def test_each_build_says_why_a_source_failed(build):
     Path("kubeconfig").write_text("contexts: [{name: work}]")
     options = {"sources": {"kubernetes": "wrok"}}
-    assert read(content, options) is read(content, options)
-    assert list_warned(content) == ["kubernetes: the kubeconfig has no context wrok. Did you mean 'work'?"]
+    assert read(build, options) is read(build, options)
+    assert list_warned(build) == ["kubernetes: the kubeconfig has no context wrok. Did you mean 'work'?"]
 
 
 @pytest.mark.parametrize("has_dangling_link", [False, True])

@@ -16,13 +16,14 @@ import yaml
 from msgspec.structs import replace
 
 from kubefolio.collect.policy import Policy
-from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.last_data import find_last_data, find_sources_folder, list_last_data
 from kubefolio.collect.stated.name_filter import ALL_NAMES
 from kubefolio.config.load import load_settings
+from kubefolio.config.project import load_project
 from kubefolio.pipeline.rules import fold_alike
 from kubefolio.support.files import cache_folder, find_asset
 from tests.cli.writers.test_beside import git
+from tests.editions import read_site
 from tests.engines.sites import Outcome, SmallSite
 from tests.forking import forked
 from tests.pipeline.test_bad_days import describe_deployment, describe_object
@@ -377,7 +378,7 @@ def test_the_old_data_outlasts_any_number_of_empty_clusters(site, lab, tmp_path,
         for lab.refused in ("/namespaces", "^$"):
             old = preview()
         assert NODE in old.read_text()
-    assert len(list_last_data(FILE)) == 8
+    assert len(list_last_data(load_project(FILE))) == 8
     site.succeed("build", "--private", "--no-strict", "--from", str(old))
     assert "jellyfin" in site.read("site/applications/index.html")
     site.configure(sources=lab.sources, rebuilt_from=[old.stem.rpartition("-")[2]])
@@ -405,7 +406,7 @@ def test_a_second_cluster_beside_the_first_is_no_rebuild(lab, tmp_path):
 @pytest.mark.usefixtures("site")
 def test_the_file_of_1_7_0_survives_a_rebuild(lab, tmp_path, has_new_address):
     preview()
-    (file,) = list_last_data(FILE)
+    (file,) = list_last_data(load_project(FILE))
     data = file.read_bytes()
     released = find_sources_folder(FILE, load_settings(FILE).sources) / "cluster.json"
     released.parent.mkdir()

@@ -11,7 +11,6 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.options import CONFIG
-from kubefolio.collect.read import read_site
 from kubefolio.collect.recording.history import read_lines
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
@@ -21,6 +20,7 @@ from kubefolio.facts.past.merging import merge_histories
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.files import find_asset
 from tests.cli.writers.test_beside import git
+from tests.editions import read_site
 from tests.privacy.releases import release
 from tests.privacy.test_encrypted_snapshot import KEY, NODE, OTHER_KEY, VARIABLE, commit, site, write_cluster  # noqa: F401
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,6 +13,7 @@ from kubefolio.facts.metrics import Query, QueryResult, Series
 from kubefolio.sources import kubernetes, prometheus
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
+from kubefolio.support.problems import ReportProblems, ignore
 
 NOW = datetime(2026, 11, 22, 18, 0, tzinfo=UTC)
 
@@ -51,11 +51,11 @@ class Look:
         return "\n".join(value.missing for value in values if isinstance(value, Missing))
 
 
-def look(kubeconfig: Path, warn: Callable[[str], None] = lambda _: None, **settings: Any) -> Look:  # any setting
+def look(kubeconfig: Path, report: ReportProblems = ignore, **settings: Any) -> Look:  # any setting
     """Read everything with low limits: pages of two items, two seconds per list."""
     everything: dict[str, Any] = {"kubeconfig": str(kubeconfig), "timeout_s": 2.0, "page_size": 2} | settings
     began = time.monotonic()
-    readings = kubernetes.read(KubernetesSettings(**everything), NOW, lambda _: None, warn)
+    readings = kubernetes.read(KubernetesSettings(**everything), NOW, lambda _: None, report)
     return Look(readings, time.monotonic() - began)
 
 

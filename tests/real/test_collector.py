@@ -16,10 +16,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubefolio.collect.read import read_site
 from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import read_snapshot
 from tests.deploy.rendered import DEPLOY, NAME, Manifest, containers_of, pod_of, render
+from tests.editions import read_site
 from tests.real.conftest import StartFaultyHttp
 from tests.real.servers import faults
 from tests.real.servers.faults import Answer

@@ -13,8 +13,7 @@ from click.testing import CliRunner
 from examples.homelab.record import Stage
 from examples.homelab.world.names import NOW
 from kubefolio.cli import main
-from kubefolio.collect.edition import make_public
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.fleet import Cluster
@@ -24,6 +23,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.portfolio.incidents import build_view, parse_incident
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
+from tests.editions import make_public
 from tests.real.servers.apiserver import running_apiserver
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.kubeclient import ApiServer
@@ -63,7 +63,7 @@ def test_changes_between_two_days_are_in_the_trend_and_the_diff(
     settings, file = settings_for(apiserver, tmp_path), tmp_path / "history.jsonl"
 
     def look(days_ago: int) -> Cluster:
-        edition = make_public(settings, collect(settings, NOW - timedelta(days=days_ago)), print)
+        edition = make_public(settings, read_live(settings, NOW - timedelta(days=days_ago)))
         write_history(file, edition.facts)
         return Cluster("", edition.facts, past=read_history(file))
 
@@ -113,7 +113,7 @@ def test_an_outage_lists_the_deployments_before_it(apiserver: ApiServer, stage: 
             },
         ]
     )
-    facts = collect(settings_for(apiserver, tmp_path, stage.prometheus_url), stage.now)
+    facts = read_live(settings_for(apiserver, tmp_path, stage.prometheus_url), stage.now)
     incident = parse_incident("incidents/2026-11-08.md", "incidents/2026-11-08/", {"title": "The night"})
     view = build_view(World(facts, Site(now=stage.now)), incident, incident.front)
     told = [(row.label, one.text) for row in view.rows for one in row.seen]

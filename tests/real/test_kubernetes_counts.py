@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from examples.homelab.record import Stage, without_endpoint
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
@@ -94,7 +94,7 @@ class World:
 def _world(stage: Stage) -> World:
     stage.server.create_many(ODD_ONES)
     settings = KubernetesSettings(kubeconfig=str(stage.server.kubeconfig), page_size=50)
-    facts = collect(Settings(sources=SourcesSettings(kubernetes=settings)), stage.now)
+    facts = read_live(Settings(sources=SourcesSettings(kubernetes=settings)), stage.now)
     return World(facts, measure_all(facts), list_with_kubectl(stage.server))
 
 
@@ -155,7 +155,7 @@ def test_the_output_of_kubectl_gives_the_same_facts_as_the_server(world: World, 
     printed = stage.server.kubectl("get", kinds, "-A", "--show-managed-fields", "-o", output)
     (tmp_path / f"objects.{output}").write_text(printed)
     (tmp_path / f"version.{output}").write_text(stage.server.kubectl("version", "-o", output))
-    dumped = collect(Settings(sources=SourcesSettings(kubernetes=KubernetesSettings(dump=str(tmp_path)))), stage.now)
+    dumped = read_live(Settings(sources=SourcesSettings(kubernetes=KubernetesSettings(dump=str(tmp_path)))), stage.now)
     complete = {field: reading.value for field, reading in readings(dumped) if not reading.gap()}
     assert complete.keys() >= {"version", "nodes", "pods", "deployments", "ingresses", "volume_claims"}
     assert complete.pop("version") == without_endpoint(world.facts.version).value  # a dump doesn't name its server

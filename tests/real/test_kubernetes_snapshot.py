@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.collect.read import collect, read_site
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
@@ -19,6 +19,7 @@ from kubefolio.measures import measure_all
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.support.errors import SnapshotError
+from tests.editions import read_site
 from tests.real.conftest import PODS
 from tests.real.servers import faults
 from tests.real.servers.faulty import FaultyProxy, faulty_proxy
@@ -44,7 +45,7 @@ def settings_for(kubeconfig: Path, snapshot: Path | None) -> Settings:
 def _settings(proxy: FaultyProxy, tmp_path: Path) -> Settings:
     """Return the settings of a site with a complete snapshot from yesterday."""
     path = tmp_path / "snapshot.json"
-    write_snapshot(collect(settings_for(proxy.kubeconfig, None), YESTERDAY), path)
+    write_snapshot(read_live(settings_for(proxy.kubeconfig, None), YESTERDAY), path)
     return settings_for(proxy.kubeconfig, path)
 
 

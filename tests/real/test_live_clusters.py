@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
@@ -75,7 +75,7 @@ def _cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
             server = servers.enter_context(running_apiserver(tmp_path_factory.mktemp(name), audit=False))
         load_objects(server, read_objects(DUMPS[name]))
         settings = KubernetesSettings(kubeconfig=str(server.kubeconfig))
-        facts = collect(Settings(sources=SourcesSettings(kubernetes=settings)), NOW)
+        facts = read_live(Settings(sources=SourcesSettings(kubernetes=settings)), NOW)
         pages = {f.path: seen(f.content).text for f in render(facts, Site(now=NOW)) if f.path.endswith(".md")}
         kinds = ("nodes", "pods", "serviceaccounts", "daemonsets", "storageclasses")
         listed = {kind: server.kubectl("get", kind, "-A", "-o", "name").split() for kind in kinds}

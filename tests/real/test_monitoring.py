@@ -7,10 +7,9 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.claims import parse_ledger
-from kubefolio.collect.edition import make_public
-from kubefolio.collect.read import read_site
 from kubefolio.collect.recording.history import write_history
 from kubefolio.collect.recording.recall import recall_uptime
+from kubefolio.collect.source_problems import judge_sources
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -20,7 +19,6 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import QUERIES, Catalogue, measure_all, power
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.promql import BY_ID, latest
-from kubefolio.pipeline.rules import judge_sources
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.application.uptime import describe_uptime
 from kubefolio.rendering.pages.badges.files import build_files
@@ -28,6 +26,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.reliability.view import build_pages
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import Severity, ignore
+from tests.editions import make_public, read_site
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front, series
 from tests.real.servers import faults
@@ -179,7 +178,7 @@ def test_a_private_site_records_only_its_uptime(settings, front):
 
 
 def test_an_application_has_the_uptime_of_its_host(url, settings):
-    facts = make_public(settings, read(url, "blackbox", PROBES.queries, cluster=CLUSTER), ignore).facts
+    facts = make_public(settings, read(url, "blackbox", PROBES.queries, cluster=CLUSTER)).facts
     world = World(facts)
     sentences = [describe_uptime(world, application) for application in world.applications]
     assert list(filter(None, sentences)) == ["Up 75% in the first 2 days on record."]
@@ -230,7 +229,7 @@ def test_a_host_is_remembered_without_its_name(settings, front):
         return read(front.url, "blackbox", PROBES.queries, cluster=CLUSTER, memory=memory)
 
     first = collect()
-    write_history(settings.history, make_public(settings, first, ignore).facts)
+    write_history(settings.history, make_public(settings, first).facts)
     front.oldest = END - HOUR
     assert collect().queries == first.queries
     assert [probed.host for probed in first.queries.known[-1].uptime.hosts] == ["web.example"]

@@ -10,7 +10,7 @@ from urllib.parse import quote_plus
 import msgspec
 import pytest
 
-from kubefolio.collect.read import collect, read_example, read_site
+from kubefolio.collect.read import read_example, read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -20,6 +20,7 @@ from kubefolio.facts.snapshot import encode_snapshot, read_snapshot, write_snaps
 from kubefolio.measures import QUERIES
 from kubefolio.sources.prometheus import PrometheusSettings
 from kubefolio.support.errors import SnapshotError
+from tests.editions import read_site
 from tests.real.conftest import StartFaultyHttp
 from tests.real.reading import NOON, START
 from tests.real.servers import faults
@@ -41,7 +42,7 @@ def _settings(server: FaultyHttp, tmp_path: Path) -> Settings:
     """Return the settings of a site with a complete snapshot from yesterday."""
     sources = SourcesSettings(prometheus=PrometheusSettings(url=server.url, timeout_s=5.0))
     settings = Settings(sources=sources, snapshot=str(tmp_path / "snapshot.json"))
-    write_snapshot(collect(settings, YESTERDAY), tmp_path / "snapshot.json")
+    write_snapshot(read_live(settings, YESTERDAY), tmp_path / "snapshot.json")
     return settings
 
 
@@ -73,7 +74,7 @@ def test_only_failed_queries_come_from_the_snapshot(settings: Settings, server: 
 
 def test_a_query_missing_in_the_snapshot_is_missing(settings: Settings, server: FaultyHttp) -> None:
     server.faults.set(ASKED, faults.status(422))
-    write_snapshot(collect(settings, YESTERDAY), Path(settings.snapshot or ""))
+    write_snapshot(read_live(settings, YESTERDAY), Path(settings.snapshot or ""))
     facts = read_site(settings, NOON).facts
     assert stood_in(facts) == []
     assert [result.id for result in facts.queries.known if isinstance(result.series, Missing)] == [BROKEN.id]

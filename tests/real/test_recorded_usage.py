@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -58,7 +58,7 @@ def texts(recording, tmp_path_factory):
             kubernetes=KubernetesSettings(dump=str(dump)),
             prometheus=PrometheusSettings(url=server.url),
         )
-        facts = collect(Settings(sources=sources), datetime.fromtimestamp(recording["asked_at"], UTC))
+        facts = read_live(Settings(sources=sources), datetime.fromtimestamp(recording["asked_at"], UTC))
     snapshot = tmp_path_factory.mktemp("site") / "private.json"
     write_snapshot(facts, snapshot)
     return publish_usage(snapshot)

@@ -18,7 +18,8 @@ import pytest
 from examples.homelab.record import Stage
 from examples.homelab.world.names import NOW
 from kubefolio.claims import parse_ledger
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
+from kubefolio.collect.wanted import Wanted
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
@@ -67,7 +68,7 @@ class Built:
 
 def look(url: str, **settings: Any) -> Built:  # any setting
     source = PrometheusSettings(url=url, **settings)
-    facts = collect(Settings(sources=SourcesSettings(prometheus=source)), NOW)
+    facts = read_live(Settings(sources=SourcesSettings(prometheus=source)), NOW)
     return Built(url, facts, {file.path: file.content for file in render(facts, Site(now=NOW))})
 
 
@@ -261,7 +262,7 @@ def test_custom_measures_match_promtool_on_all_pages(built: Built, tmp_path: Pat
     catalogue = load_catalogue(str(file))
     measure, (chart,) = catalogue.measures[-1], catalogue.charts
     settings = Settings(sources=SourcesSettings(prometheus=PrometheusSettings(url=built.url)), measures=str(file))
-    facts = collect(settings, NOW, catalogue=catalogue)
+    facts = read_live(settings, NOW, Wanted(catalogue))
     tree = render(facts, Site(now=NOW, catalogue=catalogue), parse_ledger(CLAIMS, "claims.yml"))
     mine = Built(built.url, facts, {one.path: one.content for one in tree})
 

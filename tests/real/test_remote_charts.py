@@ -30,6 +30,7 @@ from tests.real.servers.nginx import running_nginx
 from tests.real.servers.ports import free_port
 from tests.real.servers.programs import find_program
 from tests.real.servers.registry import running_registry
+from tests.reports import fail_at_problem
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder, release
 
@@ -395,6 +396,8 @@ def test_a_pulled_chart_gives_the_rows_of_a_named_kind(tmp_path):
         source += f"metadata: {{name: charts, namespace: flux-system}}\nspec: {{url: '{nginx.url}'}}\n"
         files = {"argo.yaml": by_argo_cd, "source.yaml": source, "flux.yaml": release("flux", version="7.1.0")}
         settings = GitopsSettings(url=str(write(tmp_path / "infra", files)), pull_charts=True)
-        (topics,) = read(settings, tmp_path / "cache", pytest.fail, named=["topics.queues.alder.example"]).named_kinds
+        (topics,) = read(
+            settings, tmp_path / "cache", fail_at_problem, named=["topics.queues.alder.example"]
+        ).named_kinds
     assert [(row.namespace, row.name) for row in topics.rows] == [("web", "argo"), ("web", "flux")]
     assert not topics.counts.gap()

@@ -185,9 +185,9 @@ def test_the_cv_length_warning_matches_the_printed_page(site: Path, browser: Bro
     portfolio = Portfolio(World(scenario("healthy"), SITE), profile, (), "Robin")
 
     def lay_out(lines: int) -> tuple[str, bool]:
-        warnings = list[str]()
+        warnings = []
         article = portfolio.lay_out(
-            "cv.md", f"<p>Lead.</p><h2>Work</h2><ul>{LINE * lines}</ul>", "cv/", warnings.append
+            "cv.md", f"<p>Lead.</p><h2>Work</h2><ul>{LINE * lines}</ul>", "cv/", warnings.extend
         )
         return str(article), bool(warnings)
 

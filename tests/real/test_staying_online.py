@@ -9,6 +9,7 @@ from hashlib import sha256
 import pytest
 
 from kubefolio.collect.reading.last_data import list_last_data
+from kubefolio.config.project import load_project
 from kubefolio.facts.factset import cluster_of
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.publish.record import read_record
@@ -156,7 +157,7 @@ def test_a_failed_source_is_published_as_its_last_data_with_their_date(site, pro
     assert site.read("history.jsonl") == history
 
     config_file = site.folder / "mkdocs.yml"
-    for file in list_last_data(config_file):
+    for file in list_last_data(load_project(config_file)):
         file.unlink()
     assert "The site has data that can't be read now" in site.refuse("build", "--no-strict", code=3)
 

@@ -8,7 +8,6 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.edition import make_public
 from kubefolio.collect.reading.fallback import fall_back
 from kubefolio.collect.recording.history import write_history
 from kubefolio.collect.recording.recall import recall_uptime
@@ -27,6 +26,7 @@ from kubefolio.rendering.pages.base import World
 from kubefolio.rendering.pages.templating import render_template
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
+from tests.editions import make_public
 from tests.model.manifests import deployment, thing
 from tests.real.monitoring import DAY, END, HOUR, NOW, running_front
 from tests.real.servers.faulty import query_of
@@ -139,7 +139,7 @@ def month(server):
 
 def publish(url, settings, now=NOW):
     """Return the public facts of a collection, which the history has then."""
-    facts = make_public(settings, collect(url, settings, now), ignore).facts
+    facts = make_public(settings, collect(url, settings, now)).facts
     write_history(settings.history, facts)
     return facts
 

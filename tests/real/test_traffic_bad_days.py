@@ -9,7 +9,6 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.collect.edition import make_public
 from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
@@ -23,6 +22,7 @@ from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
+from tests.editions import make_public
 from tests.model.manifests import deployment, thing
 from tests.real.monitoring import DAY, END, HOUR, NOW
 from tests.real.servers.prometheus import running_prometheus
@@ -227,7 +227,7 @@ def publish(server, tmp_path):
         located = locate(state_exposure(cluster, exposure))
         memory = recall_uptime(settings, ignore, cluster)
         answers = prometheus.read(source, PUBLIC_SERVICES.queries, now, ignore, cluster=located, memory=memory)
-        facts = make_public(settings, replace(cluster, **answers), ignore).facts
+        facts = make_public(settings, replace(cluster, **answers)).facts
         write_history(settings.history, facts)
         return facts
 

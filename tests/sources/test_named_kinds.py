@@ -7,7 +7,6 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
-from kubefolio.collect.read import read_site
 from kubefolio.collect.reading.completion import complete_from
 from kubefolio.collect.reading.fallback import fall_back
 from kubefolio.collect.reading.live import read_sources
@@ -22,6 +21,7 @@ from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.support.conversion import convert
 from kubefolio.support.problems import ignore
 from kubefolio.support.text import TextError
+from tests.editions import read_site
 from tests.reports import add_texts
 from tests.sources.gitops.conftest import write
 from tests.sources.gitops.manifests import application, in_folder, kustomization, of_chart

@@ -8,11 +8,10 @@ from typing import Any, get_args
 from babel.dates import format_date
 from pymdownx.slugs import slugify  # type: ignore[import-untyped]
 
-from kubefolio.authoring.own_texts import find_published_folders
 from kubefolio.authoring.page_files import read_leniently
 from kubefolio.authoring.stories import POSTS
 from kubefolio.authoring.written import find_post_day, read_title, split_front
-from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.project import Project
 from kubefolio.rendering.components.links import CLUSTERS, PageName
 from kubefolio.rendering.markdown_extension import folder_of
 
@@ -48,11 +47,11 @@ def list_main_pages(prefix: str, clusters: Collection[str]) -> list[str]:
     return [f"{root}{page}/index.md" for root in roots for page in get_args(PageName)]
 
 
-def list_post_addresses(config_file: Path, paths: Collection[str]) -> set[str]:
+def list_post_addresses(project: Project, paths: Collection[str]) -> set[str]:
     """Return the addresses of the posts among some files in docs/, without the last slash."""
     posts = [path for path in paths if path.startswith(POSTS) and path.endswith(".md")]
     if not posts:
         return set()
-    docs = find_published_folders(config_file)[0]
-    blog = read_options(config_file, "blog") or read_options(config_file, "material/blog")
+    docs = project.docs
+    blog = project.options_of("blog") or project.options_of("material/blog")
     return {find_address(path, read_leniently(docs / path), blog).rstrip("/") for path in posts}

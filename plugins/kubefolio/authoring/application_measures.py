@@ -6,10 +6,10 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from kubefolio.authoring.written import LEDGER, list_pages, read_written
+from kubefolio.config.project import Project
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Catalogue, Measurement
 from kubefolio.support.errors import LedgerError
@@ -25,12 +25,12 @@ _NAME = re.compile(r"(?<![\w./-])[a-z][\w./-]*@[\w./-]*\w")
 _COMMENT = re.compile(r"(?m)(^| )#.*")
 
 
-def list_mentioned(config_file: Path, ledger: str | None) -> Iterator[tuple[Place, str]]:
+def list_mentioned(project: Project) -> Iterator[tuple[Place, str]]:
     """Yield each name like `version@immich` in the settings, the claims and the pages, with its place."""
-    if not config_file.is_file():
+    if not project.config_file.is_file():
         return
-    base = config_file.parent
-    for path in (config_file, base / (ledger or LEDGER), *list_pages(config_file)):
+    base = project.folder
+    for path in (project.config_file, base / (project.settings.claims or LEDGER), *list_pages(project)):
         try:
             text = read_written(path)
         except LedgerError:  # it's reported when it's read for the site, if it belongs to it
@@ -41,17 +41,17 @@ def list_mentioned(config_file: Path, ledger: str | None) -> Iterator[tuple[Plac
                 yield Place(os.path.relpath(path, base), line_at(text, name.start())), name[0]
 
 
-def record_mentioned(catalogue: Catalogue, config_file: Path, ledger: str | None) -> Catalogue:
+def record_mentioned(catalogue: Catalogue, project: Project) -> Catalogue:
     """Return the catalogue with the mentioned measures, for the history. Those of all applications would swell it."""
-    names = {parse_measure_name(name).in_cluster for _, name in list_mentioned(config_file, ledger)}
+    names = {parse_measure_name(name).in_cluster for _, name in list_mentioned(project)}
     return replace(catalogue, mentioned=tuple(sorted(names)))
 
 
 def judge_measured_applications(
-    config_file: Path, ledger: str | None, measured: Mapping[str, Measurement], names: ApplicationNames
+    project: Project, measured: Mapping[str, Measurement], names: ApplicationNames
 ) -> Iterator[Problem]:
     """Yield a problem for each measure whose application is unknown or ambiguous."""
-    for place, name in list_mentioned(config_file, ledger):
+    for place, name in list_mentioned(project):
         parts = parse_measure_name(name)
         if name in measured and (problem := names.judge(parts.application, parts.cluster, needs_one=True)):
             yield problem.at(place)

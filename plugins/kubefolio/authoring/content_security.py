@@ -7,10 +7,10 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+from kubefolio.authoring.site import MeasuredSite
 from kubefolio.collect.policy import Policy
 from kubefolio.config.mkdocs_yml import locate_config
 from kubefolio.config.overrides import read_overrides
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.blocked import add_sources, trace_blocked
 from kubefolio.privacy.scripts import INLINE, Sources, render_policy_tag
 from kubefolio.support.problems import Problem, Severity
@@ -37,7 +37,7 @@ def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated:
         what = _KEYWORDS.get((directive, source), source)
         lines.append(f"{place}: the Content-Security-Policy of `kubefolio build` blocks {what}")
     yield from (Problem(Severity.ADVICE, line) for line in dict.fromkeys(lines))
-    config = locate_config(measured.config_file)
+    config = locate_config(measured.project.config_file)
     separator = " = " if config.suffix == ".toml" else ": "
     setting = json.dumps(add_sources(allowed, blocked), separators=(", ", separator))
     step = f"To allow that, give the kubefolio plugin this option in {config.name}"

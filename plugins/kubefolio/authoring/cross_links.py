@@ -10,12 +10,11 @@ from markupsafe import Markup
 from kubefolio.authoring.application_names import NamedPage
 from kubefolio.authoring.links import list_targets, resolve_link, rewrite_html_links, rewrite_links
 from kubefolio.authoring.notes import Moved, Notes, name_note
-from kubefolio.authoring.own_texts import find_published_folders
 from kubefolio.authoring.page_files import name_original
 from kubefolio.authoring.page_macros import list_shown_applications
+from kubefolio.authoring.site import MeasuredSite
 from kubefolio.authoring.stories import SiteFile, name_source
 from kubefolio.authoring.written import read_title, split_front
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.rendering.components.links import APPLICATIONS, CLUSTERS, NOTES, relative
 from kubefolio.rendering.components.masking import unmask
 from kubefolio.rendering.markdown_extension import Prose, folder_of
@@ -42,7 +41,7 @@ class CrossLinks:
         """Take the owner's pages and the paths of the generated ones. Wrong names become warnings of `prose`."""
         self._places = measured.site.places
         self._profile = measured.profile
-        self._docs = find_published_folders(measured.config_file)[0]
+        self._docs = measured.project.docs
         self._written = {page.src_uri: page for page in written}
         self._made = made
         self._moved = moved

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from jinja2 import Environment, TemplateSyntaxError
 
-from kubefolio.authoring.own_texts import find_published_folders
 from kubefolio.authoring.page_files import read_leniently
-from kubefolio.config.mkdocs_yml import list_plugins, read_config
+from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.config.project import Project
 from kubefolio.rendering.macros.pasted_code import uses_our_names
 from kubefolio.support.page_text import blank_code
 from kubefolio.support.problems import Place, Problem, Severity
@@ -21,20 +21,20 @@ _LACKING = re.compile(r"it needs a (\w+)")
 _RAW = "If this isn't a macro, put it between {% raw %} and {% endraw %}"
 
 
-def describe_macro_mistake(config_file: Path, page: str, text: str) -> Problem:
+def describe_macro_mistake(project: Project, page: str, text: str) -> Problem:
     """Return the problem for what Jinja says of a page; without a line if its words don't show which."""
-    return place_macro_mistake(config_file, page, Problem(Severity.ERROR, text))[0]
+    return place_macro_mistake(project, page, Problem(Severity.ERROR, text))[0]
 
 
-def place_macro_mistake(config_file: Path, page: str, mistake: Problem) -> list[Problem]:
+def place_macro_mistake(project: Project, page: str, mistake: Problem) -> list[Problem]:
     """Return a mistake once for each macro of the page that has it, with that macro's line."""
-    docs = find_published_folders(config_file)[0]
+    docs = project.docs
     file = docs / page
     text = file.read_text("utf-8", "replace") if file.is_file() else ""
     words = mistake.sentences
     in_page = mistake.at(Place(f"{docs.name}/{page}"))
     in_code = replace(in_page, message=words.rstrip("."), remedy=_RAW)
-    environment = _make_environment(config_file)
+    environment = _make_environment(project)
     own_text = _blank_pasted(text, environment)
     for source in (own_text, text):
         try:
@@ -52,9 +52,9 @@ def place_macro_mistake(config_file: Path, page: str, mistake: Problem) -> list[
     return [in_page]
 
 
-def _make_environment(config_file: Path) -> Environment:
+def _make_environment(project: Project) -> Environment:
     """Return an environment with the site's delimiters."""
-    options = list_plugins(read_config(config_file)).get("macros") or {}
+    options = list_plugins(project.config).get("macros") or {}
     delimiters = {key.removeprefix("j2_"): value for key, value in options.items() if key.endswith("_string") and value}
     return Environment(autoescape=True, **delimiters)
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 from typing import Any, Protocol
 
 from markupsafe import Markup
@@ -15,15 +14,14 @@ from kubefolio.authoring.cross_links import CrossLinks
 from kubefolio.authoring.macro_mistakes import describe_macro_mistake, locate_in_page, place_macro_mistake
 from kubefolio.authoring.page_macros import may_own_macros_read_facts
 from kubefolio.authoring.reference_blocks import BLOCKS, ReferenceBlocks
+from kubefolio.authoring.site import MeasuredSite
 from kubefolio.authoring.stories import OwnPages, SiteFile
 from kubefolio.authoring.unpublished.left_out import LeftOut
 from kubefolio.claims import Ledger, check_claims
-from kubefolio.collect.edition import Edition
 from kubefolio.collect.policy import Policy
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.links import APPLICATIONS, DATA, EVIDENCE, Places
-from kubefolio.rendering.components.notice import Site, frame_page
+from kubefolio.rendering.components.notice import frame_page
 from kubefolio.rendering.components.prose import MeasureInProse
 from kubefolio.rendering.look import MONO_MARKS, PAGE_SCRIPTS, list_versions
 from kubefolio.rendering.macros.jinja_extension import LANGUAGE_VARIABLE, WITHHELD_VARIABLE
@@ -43,12 +41,10 @@ _EITHER_WAY = (
 )
 
 
-class Build(Protocol):
+class BuildSoFar(Protocol):
     """The results of a build so far. Engines ask for macros before they have the pages, so each looks here later."""
 
-    config_file: Path
-    edition: Edition
-    site: Site
+    measured: MeasuredSite
     places: Places
     left_out: LeftOut
     prose: Prose
@@ -56,11 +52,8 @@ class Build(Protocol):
     reference: ReferenceBlocks
     links: CrossLinks
 
-    def list_macros(self, page: Callable[[], str], path: Callable[[], str]) -> dict[str, Callable[..., object]]:
-        """Return the macros by name, to which a subclass may add."""
 
-
-def offer_measures(build: Build, measured: MeasuredSite, *, keeps_tables: bool) -> Prose:
+def offer_measures(build: BuildSoFar, measured: MeasuredSite, *, keeps_tables: bool) -> Prose:
     """Return what Markdown can refer to in a site without pages."""
     return Prose(
         verdicts={},
@@ -72,58 +65,60 @@ def offer_measures(build: Build, measured: MeasuredSite, *, keeps_tables: bool) 
         frames_all=measured.site.look,
         keeps_tables=keeps_tables,
         pasts={cluster.name: cluster.past for cluster in measured.edition.clusters},
-        macros=lambda page, path: build.list_macros(lambda: page, lambda: path),
+        macros=lambda page, path: list_macros(build, lambda: page, lambda: path),
         is_private=measured.site.is_private,
         labels=measured.site.labels,
-        locate_mistake=partial(describe_macro_mistake, measured.config_file),
+        locate_mistake=partial(describe_macro_mistake, measured.project),
         has_snapshot=not all(cluster.is_live for cluster in measured.edition.clusters),
     )
 
 
-def offer_claims(build: Build, claims: Ledger, pages: OwnPages, written: Sequence[SiteFile]) -> None:
+def offer_claims(build: BuildSoFar, claims: Ledger, pages: OwnPages, written: Sequence[SiteFile]) -> None:
     """Add what depends on the owner's pages to the build's `Prose`. Plugins hold that object, so it stays the same."""
     prose = build.prose
     prose.verdicts = {verdict.claim.id: verdict for verdict in check_claims(claims, prose.measured)}
     prose.relink = partial(_relink, build)
     prose.private = build.left_out.find_private_pages(written)
-    has_data_macros = may_own_macros_read_facts(build.config_file)
+    has_data_macros = may_own_macros_read_facts(build.measured.project)
     prose.without_data = pages.list_without_data(build.portfolio, has_data_macros=has_data_macros)
 
 
-def _frame(build: Build, page: str) -> tuple[Markup, Markup]:
+def _frame(build: BuildSoFar, page: str) -> tuple[Markup, Markup]:
     """Return the notices and the footer of a hand-written page."""
-    above, below = frame_page(build.edition.clusters, build.site, page)
+    above, below = frame_page(build.measured.edition.clusters, build.measured.site, page)
     return _adapt(build, above, page), _adapt(build, below, page)
 
 
-def _adapt(build: Build, html: str, page: str) -> Markup:
+def _adapt(build: BuildSoFar, html: str, page: str) -> Markup:
     """Return HTML of ours with links to where the generated pages are, for the page at an address."""
     return Markup(build.places.adapt(html, page))  # noqa: S704  # it was HTML before
 
 
-def _lay_out(build: Build, path: str, html: str, page: str) -> str:
+def _lay_out(build: BuildSoFar, path: str, html: str, page: str) -> str:
     """Return the HTML of a project, an incident or the CV, laid out from its parts."""
     if not build.portfolio.is_laid_out(path):
         return html
     return _adapt(build, build.portfolio.lay_out(path, html, page, build.prose.warnings.extend), page)
 
 
-def _relink(build: Build, markdown: str, path: str, address: str | None) -> str:
+def _relink(build: BuildSoFar, markdown: str, path: str, address: str | None) -> str:
     """Return Markdown without links to unpublished files, and with links to applications resolved."""
     return build.links.resolve(build.left_out.unlink(markdown, path), path, address)
 
 
-def list_macros(build: Build, page: Callable[[], str], path: Callable[[], str]) -> dict[str, Callable[..., object]]:
+def list_macros(
+    build: BuildSoFar, page: Callable[[], str], path: Callable[[], str]
+) -> dict[str, Callable[..., object]]:
     """Return the macros by name; `page` returns the address of the current page, `path` its path in docs/."""
 
     def measure(name: str) -> MeasureInProse:
-        with use_language(build.site.language):
+        with use_language(build.measured.site.language):
             taken = find(build.prose.measured, name, "measure", "The Measures page lists them")
             return MeasureInProse(taken, Markup(build.prose.link_measure(taken, page())))  # noqa: S704  # ours
 
     def claim(name: str) -> Markup:
         claimed = find(build.prose.verdicts, name, "claim", "Add it to claims.yml").claim
-        with use_language(build.site.language):
+        with use_language(build.measured.site.language):
             return Markup('<a href="claim:{}">{}</a>').format(claimed.id, encode(claimed.sentence))
 
     def portfolio(block: str = "", /, **options: Any) -> Markup:  # noqa: ANN401  # each block checks its own
@@ -143,12 +138,12 @@ def list_macros(build: Build, page: Callable[[], str], path: Callable[[], str]) 
     return {"measure": measure, "claim": claim, "portfolio": portfolio, DOUBT_MACRO: doubt}
 
 
-def _render_block(build: Build, name: str, options: dict[str, Any], page: str, path: str) -> Markup:
+def _render_block(build: BuildSoFar, name: str, options: dict[str, Any], page: str, path: str) -> Markup:
     """Return a block of `portfolio()` for the page with this address and path."""
 
     def report(mistakes: Iterable[Problem]) -> None:
         for mistake in mistakes:
-            build.prose.warnings += place_macro_mistake(build.config_file, path, mistake)
+            build.prose.warnings += place_macro_mistake(build.measured.project, path, mistake)
 
     if name in BLOCKS or "." in str(name):  # only the name of a kind has a dot
         return build.reference.render(name, options, page, report)
@@ -161,20 +156,22 @@ def _render_block(build: Build, name: str, options: dict[str, Any], page: str, p
     return html
 
 
-def _draw(build: Build, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:
+def _draw(build: BuildSoFar, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:
     """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
     names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
     for problem in filter(None, map(build.links.names.judge, names)):
-        build.prose.warnings.append(place_macro_mistake(build.config_file, portfolio.current_file, problem)[0])
+        build.prose.warnings.append(place_macro_mistake(build.measured.project, portfolio.current_file, problem)[0])
     diagram = portfolio.diagram(view, list(map(build.links.names.refer, names)), page)
     return diagram + build.reference.render_unknown(names) if names else diagram
 
 
-def list_variables(build: Build, page: Callable[[], str]) -> dict[str, object]:
+def list_variables(build: BuildSoFar, page: Callable[[], str]) -> dict[str, object]:
     """Return the variables of hand-written pages; `page` returns the address of the current one."""
-    facts = {cluster.name: wrap_facts(cluster, build.site, page) for cluster in build.edition.clusters}
+    facts = {
+        cluster.name: wrap_facts(cluster, build.measured.site, page) for cluster in build.measured.edition.clusters
+    }
     variables: dict[str, object] = {"facts": facts[""]} if "" in facts else {"clusters": facts}
-    variables[LANGUAGE_VARIABLE] = build.site.language
+    variables[LANGUAGE_VARIABLE] = build.measured.site.language
     variables[WITHHELD_VARIABLE] = lambda path: path in build.left_out.withheld
     return variables
 

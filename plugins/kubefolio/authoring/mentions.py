@@ -2,12 +2,12 @@
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
-from pathlib import Path
 
 from msgspec import structs
 
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.collect.edition import Edition
+from kubefolio.config.project import Project
 from kubefolio.privacy.findings import Leak, Mention
 from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
@@ -17,11 +17,11 @@ HAS_UNAPPROVED = "has a name that generated pages keep private"
 TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"
 
 
-def find_mentions(config_file: Path, known: Collection[KnownValue], names: Names) -> list[Mention]:
+def find_mentions(project: Project, known: Collection[KnownValue], names: Names) -> list[Mention]:
     """Return each line and path of the owner's published files that has one of these names."""
     index = KnownIndex(known)
     mentions = []
-    for file, path_words, text in read_own_words(config_file) if known else ():
+    for file, path_words, text in read_own_words(project) if known else ():
         for number, line in enumerate((path_words, *text.split("\n"))):
             for name in sorted({value.value for value, _, _ in index.find(line.encode(errors="replace").lower())}):
                 entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
@@ -29,18 +29,18 @@ def find_mentions(config_file: Path, known: Collection[KnownValue], names: Names
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
 
 
-def find_lines(config_file: Path, known: Collection[KnownValue]) -> Iterator[Place]:
+def find_lines(project: Project, known: Collection[KnownValue]) -> Iterator[Place]:
     """Yield each line of the owner's published pages that has one of these names."""
     index = KnownIndex(known)
-    for page, _, text in read_own_words(config_file) if known else ():  # without what only addresses us, as `app:` does
+    for page, _, text in read_own_words(project) if known else ():  # without what only addresses us, as `app:` does
         for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
             if any(index.find(words.encode())):
                 yield Place(page, line)
 
 
-def find_unapproved_lines(config_file: Path, edition: Edition) -> Iterator[Place]:
+def find_unapproved_lines(project: Project, edition: Edition) -> Iterator[Place]:
     """Yield each line with a name that isn't published. The scan allows those in the owner's pages."""
-    return find_lines(config_file, [known for known in edition.list_searched(()) if known.origin == UNAPPROVED])
+    return find_lines(project, [known for known in edition.list_searched(()) if known.origin == UNAPPROVED])
 
 
 def describe_mention(name: str, file: str, line: str) -> str:

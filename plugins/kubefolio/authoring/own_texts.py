@@ -16,8 +16,8 @@ from kubefolio.authoring.menus import prune_menu
 from kubefolio.authoring.page_files import list_docs, read_leniently
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.written import list_private, list_unpublished
-from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
-from kubefolio.config.settings import Settings
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.config.project import Project
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
@@ -49,39 +49,30 @@ _KEY = re.compile(r"(?:^[ -]*|[{,] *(?=.*\}))[a-z_]+:(?=\s)")
 _MAX_BYTES = 4 << 20
 
 
-def find_published_folders(config_file: Path) -> list[Path]:
-    """Return the folders whose files a generator copies into the site: the pages, and the theme's overrides."""
-    config = read_config(config_file)
-    folders = [config.get("docs_dir") or "docs"]
-    theme = config.get("theme")
-    if isinstance(theme, dict) and theme.get("custom_dir"):
-        folders.append(theme["custom_dir"])
-    return [config_file.parent / str(folder) for folder in folders]
-
-
-def _read_public_config(config_file: Path, private: Collection[str]) -> dict[str, Any]:
+def _read_public_config(project: Project, private: Collection[str]) -> dict[str, Any]:
     """Return `mkdocs.yml` without the menu's entries for private pages, and without the patterns for them."""
-    config = read_config(config_file)
+    config = project.config
     plugins = list_plugins(config)
     plugins[PLUGIN] = {**(plugins.get(PLUGIN) or {}), "private_docs": ""}
-    return config | {"nav": prune_menu(config.get("nav"), private), "plugins": plugins}
+    return dict(config) | {"nav": prune_menu(config.get("nav"), private), "plugins": plugins}
 
 
-def read_own_texts(config_file: Path, settings: Settings, site: Path) -> Iterator[str]:
+def read_own_texts(project: Project, site: Path) -> Iterator[str]:
     """Yield the paths and the texts of the owner's pages and settings, except for private files.
 
     The built site's 404 page counts too: it has the frame of all pages, with what the environment and plugins add.
     """
-    base = config_file.parent
-    docs = find_published_folders(config_file)[0]
-    private = list_private(config_file)
+    base = project.folder
+    docs = project.docs
+    private = list_private(project)
     files = _list_settings(base)
-    if private and config_file in files:
-        files.remove(config_file)
-        yield str(_read_public_config(config_file, private))
+    if private and project.config_file in files:
+        files.remove(project.config_file)
+        yield str(_read_public_config(project, private))
+    settings = project.settings
     files.extend(base / name for name in (settings.measures, settings.standard, settings.claims) if name)
     files.append(site / "404.html")
-    for folder in find_published_folders(config_file):
+    for folder in project.published_folders:
         for path in list_docs(folder):
             if folder == docs and path in private:
                 continue
@@ -91,29 +82,29 @@ def read_own_texts(config_file: Path, settings: Settings, site: Path) -> Iterato
     yield from map(read_leniently, files)
 
 
-def read_prose(config_file: Path) -> Iterator[str]:
+def read_prose(project: Project) -> Iterator[str]:
     """Yield what the owner wrote for readers: pages with their paths and snippets, and the titles in the menu."""
-    docs = find_published_folders(config_file)[0]
-    private = list_private(config_file)
-    unpublished = {docs / path for path in list_unpublished(config_file) | private}
-    for path, text in _read_published(docs, config_file.parent, unpublished):
+    docs = project.docs
+    private = list_private(project)
+    unpublished = {docs / path for path in list_unpublished(project) | private}
+    for path, text in _read_published(docs, project.folder, unpublished):
         if path.suffix in _PROSE:
             yield from _keep_own_words(f"docs/{_name(path, docs)}", text, private)
         elif syntax := _SYNTAX.get(path.suffix):
             yield syntax.sub(" ", text)
-    config = _read_public_config(config_file, private)
+    config = _read_public_config(project, private)
     titles = {option: config.get(option) for option in ("site_name", "site_description", "copyright", "nav")}
     menu = yaml.safe_dump(json.loads(json.dumps(titles, default=str)), allow_unicode=True, width=_MAX_BYTES)
     yield re.sub(r"[\w/-]+\.md\b|^\w+:(?: null)?", "", _blank_starter("mkdocs.yml", menu), flags=re.MULTILINE)
 
 
-def read_own_words(config_file: Path) -> Iterator[tuple[str, str, str]]:
+def read_own_words(project: Project) -> Iterator[tuple[str, str, str]]:
     """Yield each file that can reach the public site, with the owner's words in its path and in its text."""
-    docs = find_published_folders(config_file)[0]
-    private = list_private(config_file)
-    unpublished = {docs / path for path in list_unpublished(config_file) | private}
-    folder = f"{_name(docs, config_file.parent)}/"
-    for file, text in read_own_files(config_file, unpublished):
+    docs = project.docs
+    private = list_private(project)
+    unpublished = {docs / path for path in list_unpublished(project) | private}
+    folder = f"{_name(docs, project.folder)}/"
+    for file, text in read_own_files(project, unpublished):
         as_in_starter = f"docs/{file.removeprefix(folder)}" if file.startswith(folder) else file
         yield file, *_keep_own_words(as_in_starter, text, private)
     for path in list_docs(docs):
@@ -154,16 +145,16 @@ def _blank_starter(file: str, text: str) -> str:
     return "\n".join("" if line.strip() in ours else line for line in text.split("\n"))
 
 
-def read_inputs(config_file: Path) -> Iterator[bytes]:
+def read_inputs(project: Project) -> Iterator[bytes]:
     """Yield all of the owner's that can reach the site: files and their paths, settings with their variables, code."""
-    base = config_file.parent
-    config = read_config(config_file)
-    docs = find_published_folders(config_file)[0]
-    private = {docs / path for path in list_private(config_file)}
+    base = project.folder
+    config = project.config
+    docs = project.docs
+    private = {docs / path for path in list_private(project)}
     yield str(config).encode()
     for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
         yield _read_without_comments(path).encode()
-    for folder in find_published_folders(config_file):
+    for folder in project.published_folders:
         for _, text in _read_published(folder, base, private):
             yield INSTRUCTIONS.sub("", text).encode()
         for file in (file for file in list_files(folder) if folder / file not in private):
@@ -173,20 +164,20 @@ def read_inputs(config_file: Path) -> Iterator[bytes]:
                     yield from (block.data for block in read_blocks(folder / file))
 
 
-def open_own_files(config_file: Path, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
+def open_own_files(project: Project, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
     """Return the files in which the owner can have written what the gate finds."""
-    docs = find_published_folders(config_file)[0]
+    docs = project.docs
     search = Search(known, Publisher(decisions))
-    private = {docs / path for path in list_private(config_file)}
-    return OwnFiles(read_own_files(config_file, private), search, _name(docs, config_file.parent))
+    private = {docs / path for path in list_private(project)}
+    return OwnFiles(read_own_files(project, private), search, _name(docs, project.folder))
 
 
-def read_own_files(config_file: Path, skipped: Collection[Path] = ()) -> Iterator[tuple[str, str]]:
+def read_own_files(project: Project, skipped: Collection[Path] = ()) -> Iterator[tuple[str, str]]:
     """Yield path and text of the owner's pages, templates and settings."""
-    base = config_file.parent
+    base = project.folder
     for path in _list_settings(base):
         yield path.name, _read_without_comments(path)
-    for folder in find_published_folders(config_file):  # last, since a snippet can publish a whole file of settings
+    for folder in project.published_folders:  # last, since a snippet can publish a whole file of settings
         for path, text in _read_published(folder, base, skipped):
             yield _name(path, base), text
 

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from itertools import product
 from pathlib import Path
 
-from kubefolio.config.mkdocs_yml import list_plugins, read_config
+from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.config.project import Project
 from kubefolio.support.page_text import blank_code, blank_todos, list_macros
 
 _BLOCK = re.compile(r"""\bportfolio\(\s*["'](?P<kind>\w+)["'](?P<arguments>[^()]*)\)""")
@@ -51,12 +52,12 @@ def may_name_facts(markdown: str) -> bool:
     return bool(_WAY_TO_DATA.search(macros) or _OTHER_TEMPLATE.search(macros))
 
 
-def may_own_macros_read_facts(config_file: Path) -> bool:
+def may_own_macros_read_facts(project: Project) -> bool:
     """Return whether the owner's macros may read cluster data. They may if some of their code is in other files."""
-    config = read_config(config_file)
+    config = project.config
     plugins = list_plugins(config)
     options = plugins.get("macros") or {}
-    module = config_file.parent / str(options.get("module_name") or "main")
+    module = project.folder / str(options.get("module_name") or "main")
     if "macros" not in plugins or config.get("hooks") or options.get("modules") or module.is_dir():
         return True
     file = Path(f"{module}.py")

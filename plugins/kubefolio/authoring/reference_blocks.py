@@ -8,12 +8,12 @@ from functools import cached_property
 from markupsafe import Markup
 
 from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.authoring.site import MeasuredSite
 from kubefolio.claims import NO_CLAIMS
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.reference import LISTINGS
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.pages.base import World, world_of
 from kubefolio.rendering.reference.application import frame_tables, render_own_rows, render_place

@@ -4,10 +4,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from kubefolio.authoring.menus import walk_nav
+from kubefolio.authoring.site import MeasuredSite
 from kubefolio.authoring.stories import FindFile
 from kubefolio.authoring.todos import drop_todos
 from kubefolio.authoring.written import split_front
-from kubefolio.pipeline.steps import MeasuredSite
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.seo import FEED, LLMS, Entry, build_feed, build_llms
 from kubefolio.support.language import use_language

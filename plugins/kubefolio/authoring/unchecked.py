@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from kubefolio.authoring.own_texts import SNIPPET, read_own_files
+from kubefolio.config.project import Project
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.rendering.mentions import NOT_PROSE
 from kubefolio.support.page_text import FRONT_MATTER, blank_code
@@ -28,7 +29,7 @@ _OUTSIDE_PAGES = (
 )
 
 
-def find_unchecked(site: Path, config_file: Path) -> Iterator[Problem]:
+def find_unchecked(site: Path, project: Project) -> Iterator[Problem]:
     """Yield a fault with advice for each piece of source text in the pages of a built site."""
     texts: dict[str, str] = {}
     reported = set()
@@ -42,7 +43,7 @@ def find_unchecked(site: Path, config_file: Path) -> Iterator[Problem]:
             if typed in reported:  # a title or a footer is on many pages
                 continue
             reported.add(typed)
-            texts = texts or dict(read_own_files(config_file))
+            texts = texts or dict(read_own_files(project))
             if place := _locate(_list_spellings(left), str(page), texts):
                 advice = _advise(left, place, texts)
                 text = f"{typed} is published as you typed it, and isn't checked"

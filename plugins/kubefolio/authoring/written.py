@@ -22,7 +22,8 @@ from kubefolio.authoring.page_files import (
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.claims import Claim, Ledger, parse_ledger, parse_page
 from kubefolio.claims.results import parse_results
-from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_language
+from kubefolio.config.mkdocs_yml import list_plugins, read_language
+from kubefolio.config.project import Project
 from kubefolio.support.errors import LedgerError
 from kubefolio.support.front_matter import find_title, parse_front_matter
 from kubefolio.support.language import ENGLISH
@@ -41,18 +42,18 @@ _DRAFT = re.compile(r"\A\s*---.*\n(?:(?!---).*\n)*?draft: *(?i:true|yes)\b")
 """Marks a draft even if the rest of its front matter is broken."""
 
 
-def list_pages(config: Path) -> list[Path]:
+def list_pages(project: Project) -> list[Path]:
     """Return the public Markdown files of the site with this `mkdocs.yml`."""
-    folder = config.parent / str(read_config(config).get("docs_dir") or "docs")
-    unpublished = list_unpublished(config)
-    unpublished |= PrivateFiles(config, unpublished).paths
+    folder = project.docs
+    unpublished = list_unpublished(project)
+    unpublished |= PrivateFiles(project, unpublished).paths
     return [page for page in sorted(folder.rglob("*.md")) if page.relative_to(folder).as_posix() not in unpublished]
 
 
-def list_unpublished(config: Path, *, shows_drafts: bool = False) -> frozenset[str]:
+def list_unpublished(project: Project, *, shows_drafts: bool = False) -> frozenset[str]:
     """Return the paths in docs/ of excluded pages and of drafts, with their translations."""
-    site = read_config(config)
-    docs = config.parent / str(site.get("docs_dir") or "docs")
+    site = project.config
+    docs = project.docs
     options = ("exclude_docs",) if shows_drafts else ("draft_docs", "exclude_docs")
     patterns = {option: str(site.get(option) or "").splitlines() for option in options}
     patterns["exclude_docs"][:0] = _ALWAYS_EXCLUDED
@@ -68,9 +69,9 @@ def list_unpublished(config: Path, *, shows_drafts: bool = False) -> frozenset[s
     return frozenset(path for path in paths if path in left_out or name_original(path) in left_out)
 
 
-def list_private(config: Path) -> set[str]:
+def list_private(project: Project) -> set[str]:
     """Return the paths in docs/ of the files that only the private site has."""
-    return PrivateFiles(config, list_unpublished(config)).paths
+    return PrivateFiles(project, list_unpublished(project)).paths
 
 
 def spell_patterns(paths: Iterable[str]) -> list[str]:
@@ -105,9 +106,9 @@ def find_post_day(front: dict[str, Any]) -> date | None:
     return date(created.year, created.month, created.day) if isinstance(created, date) else None
 
 
-def read_pages(config: Path) -> Iterator[tuple[str, str]]:
+def read_pages(project: Project) -> Iterator[tuple[str, str]]:
     """Yield each public page's path, relative to the site's folder, and its public text; or raise a LedgerError."""
-    return ((_name(path, config.parent), blank_todos(read_written(path))) for path in list_pages(config))
+    return ((_name(path, project.folder), blank_todos(read_written(path))) for path in list_pages(project))
 
 
 def split_front(text: str) -> tuple[dict[str, Any], str]:
@@ -128,7 +129,7 @@ def read_title(text: str, path: str) -> str:
     return str(front.get("title") or find_title(body, path))
 
 
-def read_claims(config: Path, ledger: str | None) -> Ledger:
+def read_claims(project: Project) -> Ledger:
     """Return the claims of a site, from its ledger and its pages in all languages.
 
     The same claim in two languages counts once.
@@ -136,10 +137,11 @@ def read_claims(config: Path, ledger: str | None) -> Ledger:
     Raises:
         LedgerError: a file can't be read or has mistakes; one line for each.
     """
-    base = config.parent
-    pages = set(list_pages(config))
+    base = project.folder
+    ledger = project.settings.claims
+    pages = set(list_pages(project))
     translations = {page for page in pages if _is_translation(page, base)}
-    language = read_language(read_config(config))
+    language = read_language(project.config)
     original = read_ledger(base, ledger, pages - translations, language)
     if not translations:
         return original

@@ -14,18 +14,19 @@ import msgspec
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import open_site
 from kubefolio.cli.terminal.output import Finding, count, show, show_error, working
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.collect.reading.losses import refuse_worse_site
-from kubefolio.config.load import load_settings
+from kubefolio.collect.source_problems import judge_empty
 from kubefolio.config.mkdocs_yml import read_config, read_options
 from kubefolio.config.overrides import read_overrides
+from kubefolio.config.project import load_project
 from kubefolio.config.settings import Settings
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.outcome import sum_up
-from kubefolio.pipeline.rules import ONLINE_ALREADY, judge_empty, list_blockers, qualify_scan
+from kubefolio.pipeline.rules import ONLINE_ALREADY, list_blockers, qualify_scan
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.publish.committed_history import copy_committed_history
@@ -40,6 +41,7 @@ from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.git_ignore import exclude_from_git
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.text import shorten_path
 
 
 def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None) -> timedelta | None:
@@ -117,7 +119,7 @@ def _locate(folder: Path | str) -> Path:
 
 
 def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
-    site = OwnSite()
+    site = open_site()
     before = read_record(folder)
     policy = Policy(accepts_loss=accepts_loss, readable_before=before.readable, ids_before=before.cluster_ids)
     refuse_worse_site(site.edition.clusters, policy)
@@ -127,7 +129,7 @@ def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
         exclude_from_git(folder)
     write_tree(files, folder)
     if not site.settings.is_example:
-        write_record(sum_up(site), folder)
+        write_record(sum_up(site.build), folder)
     return Finding(
         "ok",
         f"Wrote {count(len(files), 'file')} to {_locate(folder)}",
@@ -152,19 +154,19 @@ def _warning_of_private_site(into: Path | None, site_dir: str) -> Iterator[None]
 
 
 @contextmanager
-def _saying_that_it_stopped(content: Content) -> Iterator[None]:
+def _saying_that_it_stopped(build: Build) -> Iterator[None]:
     """Show an error, and end with what became of the build and what to do."""
     try:
         yield
     except SettingsError:  # the build hasn't begun, and the message ends with what to type
         raise
     except KubefolioError as error:
-        causes = [problem for problem in content.log.list_warnings() if problem.source or problem.cause == "takeover"]
+        causes = [problem for problem in build.log.list_warnings() if problem.source or problem.cause == "takeover"]
         show([Finding.of(cause, "warning") for cause in causes if cause not in error.problems], err=True)
         code = show_error(error)
         step = "Correct what's marked above, and build again"
-        is_only_strict = not list_blockers(content.log.reported, replace(content.policy, is_strict=False))
-        if is_only_strict and list(error.problems) == list_blockers(content.log.reported, content.policy):
+        is_only_strict = not list_blockers(build.log.reported, replace(build.policy, is_strict=False))
+        if is_only_strict and list(error.problems) == list_blockers(build.log.reported, build.policy):
             step += ", or go on in spite of it with --no-strict"
         click.echo(f"\n  The build stopped, and changed nothing. {step}.", err=True)
         click.get_current_context().exit(code)
@@ -183,10 +185,9 @@ def _read_chart_policy() -> dict[str, list[str]]:
 def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> Finding:
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
-    settings = load_settings(CONFIG)
-    config = read_config(CONFIG)
-    folder = Path(site_dir or str(config.get("site_dir") or "site"))
-    docs = Path(str(config.get("docs_dir") or "docs"))
+    project = load_project(CONFIG.absolute())  # as MkDocs names it, so that its plugin needn't load it again
+    settings = project.settings
+    folder = Path(site_dir or str(project.config.get("site_dir") or "site"))
     before = read_record(into / "current" if into else folder)
     policy = Policy(
         is_strict=is_strict,
@@ -198,22 +199,22 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
     )
     if into:
         policy = _adapt_to_nginx(policy, into, serves_public_site=before.is_public)
-        copy_committed_history(settings, CONFIG)
+        copy_committed_history(project)
     elif not site_dir or settings.edition == "private":  # a public site in -d may be meant for a commit
         exclude_from_git(folder)
 
-    content = Content(policy)
+    build = Build(policy)
     # Either way, the old site is only replaced if the block below ends without an error.
-    new_site = add_generation(into) if into else replace_site(folder, Path(), docs)
-    with _saying_that_it_stopped(content), new_site as site:
+    new_site = add_generation(into) if into else replace_site(folder, Path(), shorten_path(project.docs))
+    with _saying_that_it_stopped(build), new_site as site:
         with working("Building the site"):
-            warnings = load_engine(settings.engine).build_site(CONFIG, site, content)
-        if content.site.is_private:
-            prepare_for_disk(site, content.portfolio.site_url, has_folder_urls=not content.places.index)
+            warnings = load_engine(settings.engine).build_site(project, site, build)
+        if build.site.is_private:
+            prepare_for_disk(site, build.portfolio.site_url, has_folder_urls=not build.places.index)
         if into:
             from kubefolio.publish.files import finish_site  # noqa: PLC0415  # for nginx only
 
-            has_other_theme = not content.site.look
+            has_other_theme = not build.site.look
             allow_styles(site, everywhere=has_other_theme)
             allow_sources(site, settings.content_security_policy, with_styles=has_other_theme)
             finish_site(site, into / "current/site")
@@ -221,28 +222,28 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
             add_policies(site, settings.content_security_policy)
         # The next build keeps dotfiles that aren't recorded as built, such as the `.git` of a work tree.
         dotfiles = tuple(sorted(path.name for path in site.glob(".*")))
-        record = msgspec.structs.replace(sum_up(content), hidden=dotfiles)
+        record = msgspec.structs.replace(sum_up(build), hidden=dotfiles)
         write_record(record, site.parent if into else site)
         pages = len(list_pages(site))
         remove_seal(site)  # docs/ may have a copy
-        if not into and _is_fit_to_publish(content, record):
+        if not into and _is_fit_to_publish(build, record):
             add_seal(site)
 
     show([Finding("warning", warning) for warning in warnings], err=True)
-    if content.left_out.private:
+    if build.left_out.private:
         from kubefolio.cli.advice.old_builder import examine_builders  # noqa: PLC0415  # few sites need it
 
-        show(list(examine_builders(content.left_out)), err=True)
-    return _describe_build(content, settings, pages, into or _locate(folder))
+        show(list(examine_builders(build.left_out)), err=True)
+    return _describe_build(build, settings, pages, into or _locate(folder))
 
 
-def _is_fit_to_publish(content: Content, record: BuildRecord) -> bool:
+def _is_fit_to_publish(build: Build, record: BuildRecord) -> bool:
     """Return whether a site is public, and no failed source kept the private names from its scan.
 
     A strict build stops at such a source. A plain snapshot lacks the names too, but by the owner's choice.
     """
-    went_on_after_failure = record.sources_failed and not content.policy.is_strict
-    has_lost_names = went_on_after_failure and content.edition.names_known != "all"
+    went_on_after_failure = record.sources_failed and not build.policy.is_strict
+    has_lost_names = went_on_after_failure and build.edition.names_known != "all"
     return record.is_public and not has_lost_names
 
 
@@ -257,11 +258,11 @@ def _adapt_to_nginx(policy: Policy, into: Path, *, serves_public_site: bool) -> 
     )
 
 
-def _describe_build(content: Content, settings: Settings, pages: int, folder: Path) -> Finding:
+def _describe_build(build: Build, settings: Settings, pages: int, folder: Path) -> Finding:
     """Return a build's last line, with what the scan can say about private data."""
     built = f"Built {count(pages, 'page')} in {folder}"
     if settings.edition == "private":
         return Finding("warning", f"{built}, with private data. Don't publish them.")
-    if caveat := qualify_scan(content.edition, content.log.reported):
+    if caveat := qualify_scan(build.edition, build.log.reported):
         return Finding("warning" if caveat == ONLINE_ALREADY else "ok", f"{built}. {caveat}")
     return Finding("ok", f"{built}, and found nothing private in them")

@@ -13,21 +13,23 @@ import click
 
 from kubefolio.authoring.written import read_pages
 from kubefolio.cli.claim_findings import check_own_claims
-from kubefolio.cli.commit_check import CommittedSite
+from kubefolio.cli.commit_check import CommitCheck
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.rehearsal import rehearse_build
 from kubefolio.cli.reviewing.named_lines import find_unapproved_names
 from kubefolio.cli.reviewing.undecided import check_names
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
 from kubefolio.cli.terminal.output import Finding, count, exit_code, show, working
 from kubefolio.collect.edition import list_site_problems
 from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
-from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.collect.source_problems import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.config.overrides import FROM, PROMETHEUS
+from kubefolio.config.project import Project, load_project
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, sum_up
-from kubefolio.pipeline.rules import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER, qualify_scan
+from kubefolio.pipeline.rules import qualify_scan
 from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN, Report
@@ -70,18 +72,23 @@ def check_command(
         ctx.exit(show(list_proposals()))
 
     is_git_hook = skip_site and not folder
-    site = CommittedSite() if is_git_hook else OwnSite()
-    site_dir = folder or Path(str(read_config(CONFIG).get("site_dir") or "site"))
+    commit = CommitCheck(load_project(CONFIG)) if is_git_hook else None
+    site = commit.site if commit else open_site()
+    site_dir = folder or site.project.site_dir
     only_owner_reads = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
-    findings = list(_check_inputs(site, strict=strict, shows_weak_points=private or only_owner_reads))
+    reminds_of_names = strict or not is_git_hook  # a Git hook would repeat the reminder at each commit
+    shows_weak_points = private or only_owner_reads
+    findings = list(
+        _check_inputs(site, strict=strict, reminds_of_names=reminds_of_names, shows_weak_points=shows_weak_points)
+    )
     if not ctx.meta.get("form"):  # a report in a format of `-o` needs the file and line of each claim
         findings = list(_fold_unverified(findings))
 
     in_trial_build = rehearse_build(site)
     in_last_build = [] if is_git_hook else list(_scan_built_site(site, site_dir))  # a commit doesn't include it
     findings = _add_build_findings(site, findings, in_last_build, in_trial_build)
-    if isinstance(site, CommittedSite):  # a source that's out of reach needn't stop a commit
-        findings = site.judge(findings)
+    if commit:  # a source that's out of reach needn't stop a commit
+        findings = commit.judge(findings)
     ctx.exit(show(findings))
 
 
@@ -93,21 +100,20 @@ def _prints_to_terminal(ctx: click.Context) -> bool:
 # --- what needs no build
 
 
-def _check_inputs(site: OwnSite, *, strict: bool, shows_weak_points: bool) -> Iterator[Finding]:
+def _check_inputs(site: OwnSite, *, strict: bool, reminds_of_names: bool, shows_weak_points: bool) -> Iterator[Finding]:
     """Yield the findings that need no build: about sources, front matter, claims and names.
 
     `strict` makes names that still need a review an error. `shows_weak_points` allows private details of missed claims.
     """
     yield from _describe_sources(site)
-    yield from _check_front_matter()
+    yield from _check_front_matter(site.project)
     yield from check_own_claims(site, is_private=shows_weak_points)
 
     names = site.edition.names  # only a public site has names to review
     is_demo = site.edition.facts.example  # its names are invented
-    would_nag = isinstance(site, CommittedSite) and not strict  # a Git hook would repeat the reminder at each commit
-    if names and not is_demo and not would_nag:
+    if names and not is_demo and reminds_of_names:
         yield from check_names(names, strict=strict, shown=[cluster.facts for cluster in site.edition.clusters])
-    yield from find_unapproved_names(site.edition)
+    yield from find_unapproved_names(site.project, site.edition)
 
 
 def _describe_sources(site: OwnSite) -> Iterator[Finding]:
@@ -138,9 +144,9 @@ def _has_outage(facts: FactSet) -> bool:
     return bool(failed_sources(facts)) or is_failure(facts.deployments.value)
 
 
-def _check_front_matter() -> Iterator[Finding]:
+def _check_front_matter(project: Project) -> Iterator[Finding]:
     """Yield a warning for each mistake in the YAML front matter of the owner's pages."""
-    for page, text in read_pages(CONFIG):
+    for page, text in read_pages(project):
         for mistake in find_front_mistakes(text):
             yield Finding("warning", mistake.text, "Pages", page, mistake.line)
 
@@ -184,7 +190,7 @@ def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[Finding]:
 
     required_paths = _list_required_paths(site, folder)
     with working(f"Scanning {folder}"):
-        report = site.scan(folder, required_paths)
+        report = site.build.scan(folder, required_paths)
     if report.total:
         yield from _describe_leaks(report, folder)
     else:
@@ -197,7 +203,7 @@ def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[Finding]:
 def _list_required_paths(site: OwnSite, folder: Path) -> list[str]:
     """Return the generated files that the built site in a folder must have, or none if this run can't know them."""
     paths = [re.sub(r"\.md$", ".html", path) for path in site.list_paths(folder)]
-    has_our_plugin = PLUGIN in list_plugins(read_config(CONFIG))
+    has_our_plugin = PLUGIN in list_plugins(site.project.config)
     if not has_our_plugin and not any((folder / path).exists() for path in paths):
         return []  # another generator has built the site, and may have put the pages anywhere
     if any(failed_sources(cluster.facts) for cluster in site.edition.clusters):
@@ -214,7 +220,7 @@ def _describe_clean_scan(site: OwnSite, folder: Path) -> Finding:
     name into a page without approving it. A caveat then says so.
     """
     pages = count(len(list_pages(folder)), "page")
-    if caveat := qualify_scan(site.edition, judge_unapproved(CONFIG, site.edition)):
+    if caveat := qualify_scan(site.edition, judge_unapproved(site.project, site.edition)):
         return Finding("ok", f"{pages}. {caveat}", "Site")
     return Finding("ok", f"{pages}, nothing private found", "Site")
 

@@ -15,7 +15,6 @@ from kubefolio.authoring.written import read_pages
 from kubefolio.claims import Verdict, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.cli.advice.obstacles import Obstacles
-from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import count_proposals
 from kubefolio.cli.terminal.output import Finding, Level, count
@@ -53,8 +52,8 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
     Misspelt names come first, then a count for each of the three, then the claims and results that need attention.
     `is_private` says that only the owner reads the output, so it may name the weak points behind a missed claim.
     """
-    measurements = site.prose.measured
-    targets = claim_targets(site.profile, measurements, site.catalogue, locate_targets(CONFIG))
+    measurements = site.measured.measurements
+    targets = claim_targets(site.build.profile, measurements, site.measured.catalogue, locate_targets(site.project))
     claim_ids = {claim.id for claim in (*site.claims.claims, *targets.claims)}
     yield from _find_unknown_references(site, claim_ids)
     yield from _find_unknown_applications(site)
@@ -72,8 +71,8 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
 
 def _find_unknown_references(site: OwnSite, claim_ids: Collection[str]) -> Iterator[Finding]:
     """Yield an error for each link or macro in the owner's pages that names a claim or measure that doesn't exist."""
-    measurements = site.prose.measured
-    for page, text in read_pages(CONFIG):
+    measurements = site.measured.measurements
+    for page, text in read_pages(site.project):
         for reference in REFERENCE.finditer(blank_code(text)):  # an example in a code block refers to nothing
             kind, name = reference.groups()
             if name == MY_WORD:  # the owner vouches for the linked words, so there's nothing to look up
@@ -93,7 +92,7 @@ def _find_unknown_applications(site: OwnSite) -> Iterator[Finding]:
     A public snapshot lacks the private names, so a name that it doesn't have may still be right. That's only a warning.
     """
     application_names = site.measured.open_names()
-    mistakes = judge_measured_applications(CONFIG, site.settings.claims, site.prose.measured, application_names)
+    mistakes = judge_measured_applications(site.project, site.measured.measurements, application_names)
     for mistake in mistakes:
         yield Finding.of(mistake, "error", "Claims")
     for message in application_names.describe_unmatched():  # the names that the loop above couldn't look up

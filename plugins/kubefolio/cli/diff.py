@@ -14,23 +14,25 @@ from typing import NamedTuple
 import click
 import msgspec
 
+from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
-from kubefolio.collect.edition import make_redactor, write_aliases
-from kubefolio.collect.read import choose_name_filter, collect, read_example
+from kubefolio.collect.assembly import choose_name_filter, make_edition
+from kubefolio.collect.policy import COMPARISON
+from kubefolio.collect.read import ClusterReading, glance_at, read_clusters, read_example
 from kubefolio.collect.reading.collected import open_newest
-from kubefolio.collect.reading.last_data import keep_last_data
 from kubefolio.collect.reading.snapshots import open_snapshot, parse_snapshot
 from kubefolio.collect.recording.collected_history import skim_with_collected
 from kubefolio.collect.recording.history import read_example_history, skim_history
 from kubefolio.collect.recording.states import take_state
 from kubefolio.collect.stated.stated_applications import state_applications
 from kubefolio.collect.stated.stated_dependencies import state_dependencies
-from kubefolio.config.load import load_settings
+from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, readings
+from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.past.hidden_versions import rename_lines
@@ -38,7 +40,6 @@ from kubefolio.facts.past.history import History, State, drop_unseen, find_count
 from kubefolio.facts.problems import DEPLOYED, find_failure, refuse_unread
 from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, is_encrypted
 from kubefolio.integrations import KINDS
-from kubefolio.measures import load_catalogue
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
 from kubefolio.model.applications import Application, list_copies, list_with_apart
@@ -108,9 +109,10 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     Commits of your GitOps repository are compared by what they'd deploy. For example, run `kubefolio diff main` in
     the repository's folder. With --from snapshot.age, commits are compared by the snapshots that they have.
     """
-    settings = load_settings(CONFIG)
+    project = load_project(CONFIG)
+    settings = project.settings
     with working("Reading"):
-        before, after = _read_both(settings, a, b)
+        before, after = _read_both(project, a, b)
     known_clusters = {before.state.cluster, after.state.cluster} - {""}
     if len(known_clusters) > 1:
         raise SnapshotError(f"{a} and {b or 'now'} are from different clusters.")
@@ -174,21 +176,22 @@ def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
     )
 
 
-def _read_both(settings: Settings, *names: str | None) -> list[Side]:
+def _read_both(project: Project, *names: str | None) -> list[Side]:
     """Return the two sides to compare. If either only has public names, both are redacted, so that names match."""
+    settings = project.settings
     are_commits = [_is_commit(name) for name in names if name]
     if any(are_commits) and not all(are_commits):
         raise SettingsError("Compare two commits, or two dates or snapshots.")
     snapshot = Path(settings.snapshot or name_snapshot())
     sources: Sequence[FactSet | State]
     if any(are_commits):
-        sources = _read_commits(settings, snapshot, names)
+        sources = _read_commits(project, snapshot, names)
     else:
-        read = [_read(settings, name, place) for place, name in enumerate(names)]
+        read = [_read(project, name, place) for place, name in enumerate(names)]
         sources = [_add_statements(source, settings) if isinstance(source, FactSet) else source for source in read]
     has_day = any(isinstance(source, State) for source in sources)  # a date gives a day of the history
     if _needs_redaction(settings, sources, has_day=has_day):
-        return _take_redacted_sides(settings, snapshot, sources, has_day=has_day)
+        return _take_redacted_sides(project, snapshot, sources, has_day=has_day)
     return [_take_side(source, has_day=has_day) for source in sources]
 
 
@@ -197,13 +200,14 @@ def _is_commit(name: str) -> bool:
     return not (DAY.fullmatch(name) or name.endswith((".json", ".age")) or Path(name).is_file())
 
 
-def _read_commits(settings: Settings, snapshot: Path, commits: Sequence[str | None]) -> list[FactSet]:
+def _read_commits(project: Project, snapshot: Path, commits: Sequence[str | None]) -> list[FactSet]:
     """Return the facts of each commit, with the owner's statements."""
+    settings = project.settings
     # A commit is the GitOps repository's, unless the site has none, and has a snapshot that Git can't compare.
     if not settings.sources.gitops and is_encrypted(snapshot):
         committed = [_read_committed_snapshot(settings, snapshot, commit) for commit in commits]
         return [_add_statements(facts, settings) for facts in committed]
-    declared = [_read_commit(settings, commit) for commit in commits]
+    declared = [_read_commit(project, commit) for commit in commits]
     stated = [_add_statements(facts, settings) for facts in declared]
     if not any(seen(facts.declared_applications) for facts in stated):
         raise SettingsError("Found no applications of Argo CD or Flux. Name your GitOps repository: --from FOLDER")
@@ -220,20 +224,22 @@ def _needs_redaction(settings: Settings, sources: Sequence[FactSet | State], *, 
 
 
 def _take_redacted_sides(
-    settings: Settings, snapshot: Path, sources: Sequence[FactSet | State], *, has_day: bool
+    project: Project, snapshot: Path, sources: Sequence[FactSet | State], *, has_day: bool
 ) -> list[Side]:
     """Return the sides with the names that are public today, and save their aliases."""
+    settings = project.settings
     fact_sets = [source for source in sources if isinstance(source, FactSet)]
     if not fact_sets and snapshot.is_file():  # it says which names are public, as it does for a build
         fact_sets.append(open_snapshot(snapshot, settings.aliases).facts)
-    redactor = make_redactor(settings, tuple(fact_sets), ignore)
-    redacted = {id(facts): redactor.redact(facts) for facts in fact_sets}  # only then is it known what's hidden
+    readings = [ClusterReading(Cluster("", facts), has_statements=True) for facts in fact_sets]
+    edition = make_edition(readings, project.with_settings(edition="public"), COMPARISON)
+    redacted = iter(edition.clusters)  # all are redacted first, since only then is it known what's hidden
     sides: list[Side] = []
     for source in sources:
-        public = redacted.get(id(source), source)
+        public = next(redacted).facts if isinstance(source, FactSet) else source
         side = _take_side(public, has_day=has_day)
-        sides.append(side._replace(state=rename_lines([side.state], redactor.recall)[0]))
-    write_aliases(settings, redactor, ignore)
+        sides.append(side._replace(state=rename_lines([side.state], edition.recall)[0]))
+    edition.save_aliases()  # again, with those of the history's names
     return sides
 
 
@@ -290,8 +296,9 @@ def _describe_limits(before: Side, after: Side, rows: list[Row]) -> list[str]:
     return notes
 
 
-def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
+def _read(project: Project, name: str | None, place: int) -> FactSet | State:
     """Return a day of the history, or a snapshot. Without a name: first the last snapshot, then the live cluster."""
+    settings = project.settings
     if name and DAY.fullmatch(name):
         past = _read_past(settings)
         days = {entry.at.date().isoformat(): entry for entry in past}
@@ -302,7 +309,7 @@ def _read(settings: Settings, name: str | None, place: int) -> FactSet | State:
         raise SnapshotError(f"No snapshot from {name}. {hint or 'Save one: kubefolio snapshot'}")
     if not name and place and (settings.sources.is_live or settings.is_example):
         told = list[Problem]()
-        facts = read_example() if settings.is_example else _read_live(settings, told.extend)
+        facts = read_example() if settings.is_example else _read_live(project, told.extend)
         refuse_unread(facts, "there's nothing to compare", told, DEPLOYED)
         return facts
     kept = (
@@ -340,20 +347,19 @@ def _read_committed_snapshot(settings: Settings, file: Path, commit: str | None)
     raise SnapshotError(f"There's no {file.name} in {commit}. To see the commits that have it: {command}")
 
 
-def _read_live(settings: Settings, report: ReportProblems) -> FactSet:
-    catalogue = load_catalogue(settings.measures, settings.standard)  # the last data must have the site's own queries
-    facts = collect(settings, datetime.now(UTC), catalogue=catalogue, report=report)
-    keep_last_data(facts, settings, CONFIG)
-    return facts
+def _read_live(project: Project, report: ReportProblems) -> FactSet:
+    wanted = list_wanted(project)  # the last data must have the site's own queries
+    (reading,) = read_clusters(project, wanted, COMPARISON, report)
+    return reading.cluster.facts
 
 
-def _read_commit(settings: Settings, commit: str | None) -> FactSet:
+def _read_commit(project: Project, commit: str | None) -> FactSet:
     """Return what a commit would deploy, of the site's GitOps repository or the one that this folder is in."""
+    settings = project.settings
     around = GitopsSettings(url=run("git", "rev-parse", "--show-cdup") or ".")
     source = msgspec.structs.replace(settings.sources.gitops or around, ref=commit)
-    only = Settings(sources=SourcesSettings(gitops=source), applications=settings.applications, kinds=settings.kinds)
     told = list[Problem]()
-    facts = collect(only, datetime.now(UTC), report=told.extend)
+    facts = glance_at(project, SourcesSettings(gitops=source), told.extend)
     if isinstance(missing := facts.repository.value, Missing):
         failure = find_failure("gitops", told)
         if failure and failure.cause == "unknown-ref":

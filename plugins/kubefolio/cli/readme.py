@@ -11,13 +11,13 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.options import CONFIG, site_options
+from kubefolio.cli.readme_regions import Readme, find_stale, read_readme
 from kubefolio.cli.reviewing.waiting import describe_waiting
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.terminal.output import Finding, count, show
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.model.zones import has_only_git
-from kubefolio.pipeline.readme import Readme, find_stale, read_readme
 from kubefolio.privacy.review import list_groups
 from kubefolio.privacy.waiting import find_waiting
 from kubefolio.rendering.components.unread import describe_unread
@@ -41,8 +41,8 @@ def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) 
     ctx.with_resource(override(edition="public"))
     if load_settings(CONFIG).is_example:
         ctx.with_resource(override(sources=["."]))
-    site = OwnSite()
-    stale = [find_stale(readme, site) for readme in readmes]  # all of them, before the first is written
+    site = open_site()
+    stale = [find_stale(readme, site.build) for readme in readmes]  # all of them, before the first is written
     findings: list[Finding] = []
     for readme, tables in zip(readmes, stale, strict=True):
         if tables and not check:

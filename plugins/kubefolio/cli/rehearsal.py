@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import redirect_stdout
 from dataclasses import replace
 from pathlib import Path
@@ -12,55 +12,38 @@ from tempfile import TemporaryDirectory
 
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.engine import load_engine
-from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.terminal.output import Finding, working
 from kubefolio.cli.terminal.packages import find_missing_here
-from kubefolio.collect.policy import STRICT, Policy
-from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins, read_config
+from kubefolio.collect.policy import STRICT, TRIAL
+from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.facts.problems import failed_sources
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
+from kubefolio.pipeline.steps import SiteFacts
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.files import write_whole
-from kubefolio.support.problems import Problem, Severity
+from kubefolio.support.problems import Severity
 
 _LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named|Could not find installed pluglet")
 """How MkDocs, Python and mkdocs-macros say so."""
 
 
-class _Rehearsal(Content):
-    """A build with the facts that `check` has read. It goes on after a problem, so that all of them are listed."""
-
-    def __init__(self, site: OwnSite) -> None:
-        super().__init__(Policy(is_trial=True))
-        self._checked = site
-
-    def read(self) -> None:
-        self.edition = self._checked.edition
-        self._read_at = self._checked.site.now
-
-    def check_data(self) -> None:
-        """Leave the sources to `check`, which has its own exit code for them."""
-
-    def report(self, problems: Iterable[Problem]) -> None:
-        self.log.reported = tuple(dict.fromkeys((*self.log.reported, *problems)))
-
-
 def rehearse_build(site: OwnSite) -> list[Finding]:
     """Return what would stop a strict build, apart from its sources."""
-    if not site.left_out.docs.is_dir():
+    if not site.build.left_out.docs.is_dir():
         return []
-    if find_missing_here(site.settings.engine) or not _has_our_plugin():
+    if find_missing_here(site.settings.engine) or not _has_our_plugin(site):
         return list(_scan_as_written(site, f"That needs {site.settings.engine}"))
-    rehearsal = _Rehearsal(site)
+    facts = SiteFacts(site.edition, site.build.site.now)
+    rehearsal = Build(TRIAL, lambda _setup, _report: facts)
     try:
         # What a hook prints mustn't end up in our JSON.
         with TemporaryDirectory() as folder, working("Reading your pages"), redirect_stdout(sys.stderr):
-            load_engine(site.settings.engine).build_site(CONFIG, Path(folder), rehearsal)
+            load_engine(site.settings.engine).build_site(site.project, Path(folder), rehearsal)
     except KubefolioError as error:
         if _LACKS_PACKAGE.search(str(error)):
             return list(_scan_as_written(site, str(error)))
-        if not rehearsal.results:  # a mistake in the settings
+        if not rehearsal.setup:  # a mistake in the settings
             raise
         rehearsal.report(replace(problem, severity=Severity.ERROR) for problem in error.problems)
 
@@ -82,22 +65,31 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
     return findings
 
 
-def _has_our_plugin() -> bool:
-    return PLUGIN in list_plugins(read_config(CONFIG))
+def _has_our_plugin(site: OwnSite) -> bool:
+    return PLUGIN in list_plugins(site.project.config)
 
 
 def _scan_as_written(site: OwnSite, reason: str) -> Iterator[Finding]:
     """Scan the pages as they're written. pre-commit's environment, for one, lacks the site's other plugins."""
-    if site.site.is_private:
+    if site.build.site.is_private:
         return
-    if _has_our_plugin():
+    if _has_our_plugin(site):
         yield Finding("warning", f"can't be built here, so they're only scanned as they're written\n{reason}", "Pages")
-    docs = site.left_out.docs
-    own = ((Path(file), text) for file, _, text in read_own_words(CONFIG))
+    yield from scan_pages(site)
+
+
+def scan_pages(site: OwnSite) -> list[Finding]:
+    """Return an error for each private value in the owner's pages, without building them."""
+    docs = site.project.docs
     # As .txt, since archives are unpacked already, and pictures only have their names.
-    pages = {f"{file.relative_to(docs)}.txt": text for file, text in own if file.is_relative_to(docs)}
+    pages = {}
+    for file, _, text in read_own_words(site.project):
+        if Path(file).is_relative_to(docs):
+            pages[f"{Path(file).relative_to(docs)}.txt"] = text
+    if not pages:
+        return []
     with TemporaryDirectory() as folder:
         for file, text in pages.items():
             write_whole(Path(folder, file), text.encode())
-        for finding in site.scan(Path(folder), ()).findings if pages else ():
-            yield Finding.of(finding.problem, "error", "Pages")
+        report = site.build.scan(Path(folder), ())
+    return [Finding.of(finding.problem, "error", "Pages") for finding in report.findings]

@@ -15,10 +15,10 @@ from kubefolio.claims.find import Found, find_numbers
 from kubefolio.claims.find_results import TypedRow, find_rows
 from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_today, propose_rows
 from kubefolio.cli.terminal.output import Finding, count
-from kubefolio.config.load import load_settings
+from kubefolio.config.project import load_project
 from kubefolio.measures.part_and_total import list_names
 from kubefolio.support.language import tr_known, use_language
 from kubefolio.support.terminal import plain
@@ -37,8 +37,9 @@ def _search_page(text: str, name: str, claims: Ledger) -> tuple[list[Found], lis
 
 def _find_unclaimed() -> tuple[list[Found], list[TypedRow]]:
     """Return the numbers and rows on the site's pages that look like claims and have no link to one."""
-    claims = read_claims(CONFIG, load_settings(CONFIG).claims)
-    pages = [_search_page(text, name, claims) for name, text in read_pages(CONFIG)]
+    project = load_project(CONFIG)
+    claims = read_claims(project)
+    pages = [_search_page(text, name, claims) for name, text in read_pages(project)]
     return [number for numbers, _ in pages for number in numbers], [row for _, rows in pages for row in rows]
 
 
@@ -72,8 +73,8 @@ def _propose(number: Found) -> Finding:
 
 def ask_about_proposals() -> list[Finding]:
     """Show each proposal with today's value, and save the accepted ones at the end."""
-    site = OwnSite()
-    pages = dict(zip(list_pages(CONFIG), read_pages(CONFIG), strict=True))
+    site = open_site()
+    pages = dict(zip(list_pages(site.project), read_pages(site.project), strict=True))
     texts = {page: read_written(page) for page in pages}  # with their TODO paragraphs
     claims = {claim.id: claim for claim in site.claims.claims}
     accepted: dict[Path, list[Found]] = {}
@@ -109,7 +110,7 @@ def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -
     claim = claims.get(number.claim) or _draft_claim(number, text, claims, site)
     if claim is None:
         return None
-    (verdict,) = check_claims(Ledger((claim,)), site.prose.measured)
+    (verdict,) = check_claims(Ledger((claim,)), site.measured.measurements)
     if verdict.outcome == "fails" and claim.id not in claims:
         claim = replace(claim, severity="warn")  # else the next build would stop
     click.echo(f"\n  {plain(str(number.place))}: {_quote(number, text)}", err=True)
@@ -121,7 +122,7 @@ def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: Ow
     """Return a new claim for a number, or an accepted one that says the same; None if the site lacks the measure."""
     measure = number.measure
     if not _is_measured(measure, site):
-        measure = f"{site.subject.name}/{measure}"  # with several clusters, only sums have a plain name
+        measure = f"{site.measured.subject.name}/{measure}"  # with several clusters, only sums have a plain name
     if not _is_measured(measure, site):
         return None
     for claim in claims.values():
@@ -130,13 +131,13 @@ def _draft_claim(number: Found, text: str, claims: Mapping[str, Claim], site: Ow
     linked = text[slice(*number.link)] if number.link else ""
     says = max(number.text, " ".join(linked.split()), key=len)
     if says.endswith("%"):
-        with use_language(site.site.language):
-            says = f"{tr_known(site.prose.measured[measure].measure.title)}: {says}"
+        with use_language(site.build.site.language):
+            says = f"{tr_known(site.measured.measurements[measure].measure.title)}: {says}"
     return Claim(_choose_id(number.measure, claims), says, number.place, measure, number.expect)
 
 
 def _is_measured(measure: str, site: OwnSite) -> bool:
-    return all(name in site.prose.measured for name in list_names(measure))
+    return all(name in site.measured.measurements for name in list_names(measure))
 
 
 def _choose_id(measure: str, taken: Collection[str]) -> str:

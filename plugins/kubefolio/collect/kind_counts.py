@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator
-from pathlib import Path
 
 from msgspec.structs import replace
 
-from kubefolio.collect.recording.public_history import list_named_measures
+from kubefolio.collect.wanted import Wanted
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
@@ -16,12 +15,12 @@ from kubefolio.facts.named_kinds import Counts
 from kubefolio.measures.named_kinds import find_counted_kind, name_ready, name_total
 
 
-def list_used_counts(settings: Settings, config_file: Path) -> tuple[str, ...]:
+def list_used_counts(settings: Settings, wanted: Wanted) -> tuple[str, ...]:
     """Return the IDs of one cluster's counts that a claim, a target, a badge or a public page names."""
     if not settings.kinds:
         return ()
     clusters = ("", *settings.cluster_names[:1])
-    names = map(parse_measure_name, list_named_measures(settings, config_file))
+    names = map(parse_measure_name, wanted.list_named_measures())
     return tuple(sorted({name.id for name in names if name.cluster in clusters and find_counted_kind(name.id)}))
 
 

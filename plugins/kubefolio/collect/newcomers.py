@@ -5,6 +5,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.collect.reading.last_data import find_last_data
+from kubefolio.config.project import Project
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
@@ -18,7 +19,7 @@ from kubefolio.support.terminal import plain
 _MAX_NAMES = 10
 
 
-def announce_newcomers(cluster: Cluster, config_file: Path) -> Iterator[Problem]:
+def announce_newcomers(cluster: Cluster, project: Project) -> Iterator[Problem]:
     """Yield a warning if a cluster has applications that the site's last build lacked, and remember today's.
 
     A computer that hasn't built the site, as in CI, compares with the history. A site without either has no news.
@@ -26,7 +27,7 @@ def announce_newcomers(cluster: Cluster, config_file: Path) -> Iterator[Problem]
     named = list_named(cluster.facts)
     if named is None:
         return
-    file = find_last_data(config_file.resolve()) / f"{cluster.name or 'cluster'}.public.txt"
+    file = find_last_data(project.config_file.resolve()) / f"{cluster.name or 'cluster'}.public.txt"
     before = _recall_names(cluster, file, named)
     with suppress(OSError):  # the history still tells
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)

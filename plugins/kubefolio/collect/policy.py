@@ -1,4 +1,4 @@
-"""How a site is being built, which decides what may stop it."""
+"""How a site is being built or looked at, which decides what may stop that, and what it reads and saves."""
 
 from __future__ import annotations
 
@@ -27,7 +27,13 @@ class Policy:
     last_data: Path | None = None
     """Folder with the last data of a server, whose clone moves with each commit. By default, the site has one."""
     is_trial: bool = False
-    """The site is thrown away once it's scanned."""
+    """The site is thrown away once it's scanned. No problem stops it, so that all of them can be listed."""
+    is_inspection: bool = False
+    """The command looks at the facts and builds no site, so it records nothing and reads no past commits."""
+    uses_earlier_data: bool = True
+    """A snapshot or the last data may stand in for a failed reading, and gives the scan more names."""
+    saves_last_data: bool = True
+    """False if only some of the site's sources are read, or others than its own."""
     served: Path | None = None
     """The public site that stays online if this build stops."""
     nginx_allows: Mapping[str, Sequence[str]] | None = None
@@ -45,6 +51,8 @@ class Policy:
 
     def stops_at(self, problem: Problem) -> bool:
         """Return whether a problem stops the build."""
+        if self.is_trial:
+            return False
         if problem.severity is Severity.LEAK:
             return not self.is_serving  # a preview publishes nothing
         if problem.severity is Severity.ERROR:
@@ -59,8 +67,18 @@ class Policy:
     @property
     def leaves_traces(self) -> bool:
         """Return whether the build adds to the history, and asks for a signature."""
-        return not (self.is_serving or self.is_trial)
+        return not (self.is_serving or self.is_trial or self.is_inspection)
 
 
 DEFAULT = Policy()
 STRICT = Policy(is_strict=True)
+TRIAL = Policy(is_trial=True)
+"""For `check` and `review`."""
+INSPECTION = Policy(is_inspection=True)
+"""For `doctor`, `readme`, and the facts of `check`."""
+SNAPSHOT = Policy(uses_earlier_data=False)
+"""For `snapshot`, which must only save what was read now."""
+COMPARISON = Policy(is_inspection=True, uses_earlier_data=False)
+"""For `diff`."""
+GLANCE = Policy(is_inspection=True, uses_earlier_data=False, saves_last_data=False)
+"""For a command that asks a source about one thing."""

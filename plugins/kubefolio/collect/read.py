@@ -1,6 +1,6 @@
 """Read each cluster of a site from its live sources, its snapshot or the example.
 
-`reading/assembly.py` then turns what was read into the edition that the site shows.
+`assembly.make_edition` then turns what was read into the edition that the site shows.
 """
 
 from __future__ import annotations
@@ -8,16 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import datetime
-from functools import partial
+from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
 
-from kubefolio.collect.edition import Edition, make_name_filter
 from kubefolio.collect.options import CollectingOptions
-from kubefolio.collect.policy import DEFAULT, Policy
-from kubefolio.collect.reading.assembly import UnredactedCluster, assemble_edition, name_cluster
+from kubefolio.collect.policy import GLANCE, Policy
 from kubefolio.collect.reading.fallback import open_fallback, open_untracked
 from kubefolio.collect.reading.last_data import LastData
 from kubefolio.collect.reading.late_metrics import NOT_YET, LateMetrics, LiveFacts
@@ -30,85 +27,103 @@ from kubefolio.collect.reading.track_record import add_track_record, advise_on_t
 from kubefolio.collect.reading.without_waiting import complete_snapshot, read_without_waiting
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.collect.recording.traffic import keep_private_traffic
-from kubefolio.collect.stated.name_filter import ALL_NAMES, NameFilter
-from kubefolio.collect.stated.stated_names import has_real_names
-from kubefolio.collect.stated.statements import add_statements
-from kubefolio.config.settings import Settings
+from kubefolio.collect.wanted import NOTHING_MORE, Wanted
+from kubefolio.config.project import Project
+from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
 from kubefolio.facts.merge import seen
+from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.problems import find_stand_ins
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.sources.prometheus.silence import giving_up_once
 from kubefolio.support.errors import SettingsError, SnapshotError
 from kubefolio.support.files import find_asset
 from kubefolio.support.frozen import frozen
 from kubefolio.support.owner_file import read_duration
 from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
-from kubefolio.support.progress import Progress
 
 NO_SNAPSHOT = Missing("the cluster's snapshot could not be read", "failed")
 _OTHER_CLUSTER = Missing("its data is from another cluster", "failed")
 
 
-def read_site(
-    settings: Settings,
-    now: datetime,
-    progress: Progress = ignore,
-    *,
-    catalogue: Catalogue = CATALOGUE,
+@frozen
+class ClusterReading:
+    """A cluster as it was read, unredacted, with the earlier data that its pages or the scan need."""
+
+    cluster: Cluster
+    fallback: FactSet | None = None
+    """The facts of its snapshot, if a live reading failed."""
+    unshown_last_data: FactSet | None = None
+    """Its facts completed from the last data, if the pages don't show that. The names in it must stay private too."""
+    snapshot: Snapshot | None = None
+    """Its snapshot, if the pages show that or the scan needs its names."""
+    saved_in: Path | None = None
+    """The file in which this build has saved its last data."""
+    has_statements: bool = False
+    """Whether the facts have what the owner states in the options. Otherwise, `make_edition` adds that."""
+
+    @property
+    def fact_sets(self) -> tuple[FactSet, ...]:
+        """Return the facts that pages may show: those that were read, and then the fallback snapshot's, if any."""
+        return (self.cluster.facts, self.fallback) if self.fallback else (self.cluster.facts,)
+
+
+def read_clusters(
+    project: Project,
+    wanted: Wanted,
+    policy: Policy,
     report: ReportProblems = ignore,
-    records: bool = False,
-    policy: Policy = DEFAULT,
-    config_file: Path = Path("mkdocs.yml"),
-    with_track_record: bool = False,
+    *,
+    now: datetime | None = None,
     late: LateMetrics | None = None,
-) -> Edition:
-    """Read all clusters of a site, and return the facts that it shows. They're redacted unless the site is private.
+) -> tuple[ClusterReading, ...]:
+    """Read all clusters of a site, as of `now`. Every command gets its facts here.
 
     If a site has several clusters and one can't be read, its readings are Missing and the others are still read.
-    `records` adds the state of each live cluster to its history. `with_track_record` also reads the past commits
-    of the portfolio's cluster. With `late`, nothing waits for Prometheus: metrics that haven't arrived are pending.
+    With `late`, nothing waits for Prometheus: metrics that haven't arrived are pending.
 
     Raises:
         SnapshotError: a required snapshot can't be read, or is of another cluster.
-        SettingsError: a source's URL, a secret or the alias key is invalid, or two clusters are the same.
-        SourceError: the facts are worse than those of the site that they'd replace.
+        SettingsError: a source's URL or a secret is invalid, or two clusters are the same.
     """
+    settings = project.settings
+    now = now or datetime.now(UTC)
     names = tuple(settings.clusters) or ("",)  # without the option `clusters`, the only cluster has no name
     portfolio_cluster = settings.portfolio.get("cluster") or names[0]
-    clusters: list[UnredactedCluster] = []
+    reads_track_record = wanted.has_track_record and not policy.is_inspection
+    readings = []
     with giving_up_once():  # clusters may share a Prometheus, and a silent server is only waited for once
         for name in names:
             reader = _ClusterReader(
                 name=name,
-                settings=settings.of_cluster(name) if name else settings,
+                project=project.of_cluster(name),
                 expected_id=settings.clusters[name].id if name else "",
                 now=now,
-                progress=_prefix_progress(name, progress),
                 report=name_cluster(name, report),
-                catalogue=catalogue,
+                wanted=wanted,
                 policy=policy,
-                config_file=config_file,
-                with_track_record=with_track_record and name == portfolio_cluster,
+                with_track_record=reads_track_record and (name == portfolio_cluster or not name),
                 late_metrics=late,
             )
-            clusters.append(reader.read())
-    _refuse_same_cluster_twice(clusters)
-    if with_track_record and (advice := advise_on_track_record([unredacted.cluster for unredacted in clusters])):
-        report([Problem(Severity.ADVICE, advice)])
-    return assemble_edition(
-        clusters,
-        settings,
-        catalogue=catalogue,
-        report=report,
-        policy=policy,
-        config_file=config_file,
-        records_history=records,
-        late_metrics=late,
-    )
+            readings.append(reader.read())
+    _refuse_same_cluster_twice(readings)
+    if reads_track_record and policy.uses_earlier_data:
+        report(advise_on_track_record([reading.cluster for reading in readings]))
+    return tuple(readings)
+
+
+def glance_at(project: Project, sources: SourcesSettings, report: ReportProblems = ignore) -> FactSet:
+    """Return what these sources give now, instead of the site's own. Nothing is saved."""
+    with_sources = project.with_settings(sources=sources, clusters={}, history="")
+    (reading,) = read_clusters(with_sources, NOTHING_MORE, GLANCE, report)
+    return reading.cluster.facts
+
+
+def name_cluster(cluster_name: str, report: ReportProblems) -> ReportProblems:
+    """Return a function that reports problems as those of one cluster. A site's only cluster has no name."""
+    return lambda problems: report(replace(problem, cluster=cluster_name) for problem in problems)
 
 
 @frozen
@@ -117,77 +132,78 @@ class _ClusterReader:
 
     name: str
     """Its key under `clusters`; empty for a site without that option."""
-    settings: Settings
-    """The site's settings, with the sources and the snapshot of this cluster."""
+    project: Project
+    """The site, with the sources and the snapshot of this cluster."""
     expected_id: str
     """Its option `id`; empty if any cluster is accepted."""
     now: datetime
-    progress: Progress
     report: ReportProblems
-    catalogue: Catalogue
+    wanted: Wanted
     policy: Policy
-    config_file: Path
     with_track_record: bool
     late_metrics: LateMetrics | None
     """Where a preview's metrics arrive; `try` and `init` also use it to skip Prometheus. None to wait for them."""
 
-    def read(self) -> UnredactedCluster:
+    @property
+    def settings(self) -> Settings:
+        """Return the settings for this cluster."""
+        return self.project.settings
+
+    def read(self) -> ClusterReading:
         """Read the cluster from its live sources, else its snapshot, else the example, and check what was read."""
         # This also moves last data with an older file name. A build from a snapshot scans for the names in them too.
-        store = LastData(self.settings, self.config_file, self.policy)
+        store = LastData(self.project, self.policy, keeps_track_record=self.wanted.has_track_record)
         if self.settings.sources.is_live:
-            unredacted = self._read_live(store)
+            reading = self._read_live(store)
         elif self.settings.snapshot:
-            unredacted = self._read_snapshot(Path(self.settings.snapshot))
+            reading = self._read_snapshot(Path(self.settings.snapshot))
         else:
             example = select_named(read_example(), self.settings.kinds, self.report)
-            unredacted = UnredactedCluster(self._make_cluster(example))
+            reading = ClusterReading(self._make_cluster(example))
+
+        if not self.policy.uses_earlier_data:  # it's for no site, so it needs neither more names nor a note
+            return self._check_identity(reading) if self.name else reading
 
         # The scan of a public site looks for private names. If the facts lack some, an encrypted snapshot may help.
-        if self.settings.edition == "public" and not _has_private_names(unredacted.snapshot):
-            fullest_facts = unredacted.unshown_last_data or unredacted.cluster.facts
-            if encrypted := open_for_names(fullest_facts, self.settings, self.config_file):
-                unredacted = replace(unredacted, snapshot=encrypted)
+        if self.settings.edition == "public" and not _has_private_names(reading.snapshot):
+            fullest_facts = reading.unshown_last_data or reading.cluster.facts
+            if encrypted := open_for_names(fullest_facts, self.project):
+                reading = replace(reading, snapshot=encrypted)
 
         if self.name:  # only an entry of `clusters` has a name, and can say which ID it expects
-            return self._check_identity(unredacted)
-        if unredacted.cluster.facts.edition == "public":  # the snapshot was redacted when it was saved
-            _remark_on_public_snapshot(unredacted.snapshot, self.settings, self.report)
-        return unredacted
+            return self._check_identity(reading)
+        if reading.cluster.facts.edition == "public":  # the snapshot was redacted when it was saved
+            _remark_on_public_snapshot(reading.snapshot, self.settings, self.report)
+        return reading
 
-    def _read_live(self, store: LastData) -> UnredactedCluster:
+    def _read_live(self, store: LastData) -> ClusterReading:
         """Read the live sources and save the result in `store`. If a reading fails, also open the fallback snapshot."""
         if self.late_metrics:  # the facts are needed before Prometheus has answered, as for a preview's pages
             live = read_without_waiting(
-                self.late_metrics, self.name, self.settings, self._collect, self.catalogue, self.report
+                self.late_metrics, self.name, self.settings, self._ask_sources, self.wanted.catalogue, self.report
             )
         else:
-            live = self._collect(self.settings)
+            live = self._ask_sources(self.settings)
         saved_in = store.locate(cluster_of(live.facts)) if store.is_kept else None  # CI saves no last data
+        if not self.policy.uses_earlier_data:
+            store.keep(live.facts)
+            self.report(live.problems)
+            return ClusterReading(self._make_cluster(live.facts), saved_in=saved_in)
+
         facts, unshown_last_data = self._apply_last_data(live.facts, store)
         _report_source_problems(live.problems, facts, self.policy, self.report)
-
         snapshot = self._open_fallback(facts)
         cluster = self._make_cluster(facts, is_site_starting=live.is_starting)
-        fallback = None
-        if snapshot:
-            # The owner's options may name something that is newer than the snapshot, which is no mistake.
-            fallback = add_statements(
-                snapshot.facts,
-                self.settings,
-                may_be_old=True,
-                is_unattended=self.policy.stays_online,
-                name_filter=choose_name_filter(self.settings, snapshot.facts, self.report),
-            )
-        return UnredactedCluster(cluster, fallback, unshown_last_data, snapshot, saved_in)
+        fallback = snapshot.facts if snapshot else None
+        return ClusterReading(cluster, fallback, unshown_last_data, snapshot, saved_in)
 
-    def _collect(self, settings: Settings) -> LiveFacts:
+    def _ask_sources(self, settings: Settings) -> LiveFacts:
         """Ask the live sources in `settings`, which lack Prometheus if `late_metrics` is set.
 
         The sources' problems are returned and not logged, since the last data decides how much they matter.
         """
         problems: list[Problem] = []
-        facts = collect(settings, self.now, self.progress, catalogue=self.catalogue, report=problems.extend)
+        facts = read_live(settings, self.now, self.wanted, problems.extend)
         if self.with_track_record:
             # Past commits are slow to read. Visitors wait for a pod's first site, and `review` throws its site away.
             skips_past_commits = self.policy.is_first_page or self.policy.is_trial
@@ -221,7 +237,7 @@ class _ClusterReader:
             return completed, None
 
         if self.settings.edition == "public" and (hides_metrics or find_stand_ins(completed)):
-            return shown, add_statements(completed, self.settings, may_be_old=True, is_unattended=True)
+            return shown, completed
         return shown, None
 
     def _open_fallback(self, live: FactSet) -> Snapshot | None:
@@ -235,7 +251,7 @@ class _ClusterReader:
             snapshot = open_fallback(Path(self.settings.snapshot), live, self.settings.aliases)
         return snapshot  # noqa: RET504  # it stays None after a warning
 
-    def _read_snapshot(self, file: Path) -> UnredactedCluster:
+    def _read_snapshot(self, file: Path) -> ClusterReading:
         """Read a cluster that has no live sources from its snapshot.
 
         If the file can't be used, a site with several clusters warns, and shows this cluster's facts as Missing.
@@ -245,53 +261,38 @@ class _ClusterReader:
         history = ""
         is_one_of_several = bool(self.name)
         with _handling_bad_snapshot(self.report, only_warns=is_one_of_several):
-            snapshot = open_untracked(file, self.settings.aliases)
+            snapshot = open_untracked(file, self.settings.aliases, or_collected=self.policy.uses_earlier_data)
             facts = select_named(snapshot.facts, self.settings.kinds, self.report)
             history = snapshot.history
         if self.late_metrics:  # `try` saves a snapshot without metrics, and its preview asks Prometheus afterwards
-            facts = complete_snapshot(self.late_metrics, self.name, facts, self.catalogue, self.report)
-        return UnredactedCluster(self._make_cluster(facts, collected_history=history), snapshot=snapshot)
+            facts = complete_snapshot(self.late_metrics, self.name, facts, self.wanted.catalogue, self.report)
+        return ClusterReading(self._make_cluster(facts, collected_history=history), snapshot=snapshot)
 
     def _make_cluster(self, facts: FactSet, *, is_site_starting: bool = False, collected_history: str = "") -> Cluster:
-        """Return a `Cluster` with these facts, and with what the owner states in the options, such as dependencies."""
-        facts = add_statements(
-            facts,
-            self.settings,
-            report=self.report,
-            is_unattended=self.policy.stays_online,
-            name_filter=choose_name_filter(self.settings, facts, self.report),
-        )
+        """Return this cluster with these facts."""
         return Cluster(
             self.name,
             facts,
             max_age=read_duration(self.settings.max_age),
             is_live=self.settings.sources.is_live,
             is_site_starting=is_site_starting,
-            has_real_names=has_real_names(facts),
             collected_history=collected_history,
         )
 
-    def _check_identity(self, unredacted: UnredactedCluster) -> UnredactedCluster:
+    def _check_identity(self, reading: ClusterReading) -> ClusterReading:
         """Return what was read, or raise a SnapshotError if it's the demo or has another ID than the owner expects.
 
         A site that has to stay online warns instead, and gets a cluster whose facts are all Missing.
         """
         try:
-            _refuse_wrong_cluster(self.name, self.expected_id, unredacted.fact_sets)
+            _refuse_wrong_cluster(self.name, self.expected_id, reading.fact_sets)
         except SnapshotError as error:
             if not self.policy.stays_online:
                 raise
             self.report([Problem(Severity.ADVICE, str(error))])
-            kinds = [kind.name for kind in unredacted.cluster.facts.named_kinds]
-            return UnredactedCluster(replace(unredacted.cluster, facts=unread(_OTHER_CLUSTER, kinds)))
-        return unredacted
-
-
-def _prefix_progress(cluster_name: str, progress: Progress) -> Progress:
-    """Return a function that begins each step with a cluster's name. A site's only cluster has no name."""
-    if not cluster_name:
-        return progress
-    return lambda step: progress(f"{cluster_name}: {step}")
+            kinds = [kind.name for kind in reading.cluster.facts.named_kinds]
+            return ClusterReading(replace(reading.cluster, facts=unread(_OTHER_CLUSTER, kinds)))
+        return reading
 
 
 def _report_source_problems(
@@ -343,44 +344,38 @@ def _refuse_wrong_cluster(name: str, expected_id: str, fact_sets: Iterable[FactS
             raise SnapshotError(f"clusters: {name}: {problem}. Correct its source or 'id'")
 
 
-def _refuse_same_cluster_twice(clusters: Sequence[UnredactedCluster]) -> None:
+def _refuse_same_cluster_twice(readings: Sequence[ClusterReading]) -> None:
     """Raise a SettingsError if two entries of `clusters` lead to the same cluster ID."""
     facts_by_name = []
-    for unredacted in clusters:
+    for reading in readings:
         # The live facts of a cluster that is down have no ID, but its fallback snapshot has.
-        facts = unredacted.fallback or unredacted.cluster.facts
-        facts_by_name.append((unredacted.cluster.name, facts))
+        facts = reading.fallback or reading.cluster.facts
+        facts_by_name.append((reading.cluster.name, facts))
     for first, second in find_twins(facts_by_name):
         text = f"{first} and {second} are the same cluster"
         raise SettingsError(f"clusters: {text}. Correct the context or snapshot of one")
 
 
-def choose_name_filter(settings: Settings, facts: FactSet, report: ReportProblems) -> NameFilter:
-    """Return the filter that leaves private names out of messages. For the private edition, it allows all names."""
-    return make_name_filter(settings, facts, report) if settings.edition == "public" else ALL_NAMES
-
-
-def collect(
-    settings: CollectingOptions,
-    now: datetime,
-    progress: Progress = ignore,
-    *,
-    catalogue: Catalogue = CATALOGUE,
-    report: ReportProblems = ignore,
+def read_live(
+    settings: CollectingOptions, now: datetime, wanted: Wanted = NOTHING_MORE, report: ReportProblems = ignore
 ) -> FactSet:
     """Read all live sources of a single cluster, as of `now`. A failed reading is Missing, with its reason.
 
     The facts aren't redacted, and neither the last data nor a snapshot stands in for a failure.
     """
-    # A history has the uptime of earlier days, which Prometheus may have dropped since.
-    recall = partial(recall_uptime, settings, report) if settings.history else None
+
+    def recall(cluster: FactSet) -> Memory:
+        """Return the uptime of earlier days, which Prometheus may have dropped since."""
+        memory = recall_uptime(settings, report, cluster)
+        return replace(memory, fingerprint=wanted.fingerprint) if wanted.fingerprint else memory
+
     facts = read_sources(
         settings.sources,
-        catalogue,
+        wanted.catalogue,
         now,
-        progress,
+        ignore,
         report,
-        recall=recall,
+        recall=recall if settings.history else None,
         splits=settings.applications.splits,
         exposure=settings.exposure,
         kinds=settings.kinds,

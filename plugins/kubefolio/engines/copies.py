@@ -13,7 +13,7 @@ from pathlib import Path
 from kubefolio.engines.page_content import find_content, remove_added_title
 from kubefolio.engines.to_markdown import convert_for_grep, convert_page
 from kubefolio.facts.factset import observation_times
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.components.notice import render_times
 from kubefolio.rendering.portfolio.seo import LLMS
 from kubefolio.support.cache import Results, keep_results
@@ -41,9 +41,9 @@ class BuiltPage:
         return f"{self.path.removesuffix('html')}md"
 
 
-def wants_copies(content: Content) -> bool:
+def wants_copies(build: Build) -> bool:
     """Return whether a site gets copies. A preview doesn't, nor a public site of which our pages are only a part."""
-    return not content.policy.is_serving and (content.site.is_private or not content.is_guest)
+    return not build.policy.is_serving and (build.site.is_private or not build.is_guest)
 
 
 def name_encrypting(names: Iterable[str]) -> str:
@@ -58,21 +58,21 @@ def remove_copies(site: Path, pages: Sequence[BuiltPage]) -> None:
             (site / path).unlink(missing_ok=True)
 
 
-def write_copies(site: Path, pages: Sequence[BuiltPage], content: Content) -> None:
+def write_copies(site: Path, pages: Sequence[BuiltPage], build: Build) -> None:
     """Write the copies of a built site's pages, but never over a file of the owner's or of another plugin's."""
     if not pages:
         return
-    is_private = content.site.is_private
+    is_private = build.site.is_private
     texts: dict[BuiltPage, str] = {}
-    with keep_results("markdown", content.portfolio.site_name, content.site.language, content.site.edition) as results:
+    with keep_results("markdown", build.portfolio.site_name, build.site.language, build.site.edition) as results:
         for page in pages:
             if text := _convert(site, page, results, is_private=is_private):
                 texts[page] = text
-    notice = _word_notice(content) if is_private else ""
+    notice = _word_notice(build) if is_private else ""
     for page, text in texts.items():
         _write_new(site / page.copy_path, notice + text)
 
-    root = content.portfolio.site_url or "/"
+    root = build.portfolio.site_url or "/"
     listing = (read_if_there(site / LLMS) or b"").decode("utf-8", "surrogateescape")
     by_url = {root + address: page for page in texts for address in (page.address, page.copy_path)}
     listed = dict.fromkeys(by_url[url] for url in _LINK_TARGET.findall(listing) if url in by_url)
@@ -99,11 +99,11 @@ def _convert(site: Path, page: BuiltPage, results: Results, *, is_private: bool)
     return convert(html, results, is_generated=page.is_generated)
 
 
-def _word_notice(content: Content) -> str:
+def _word_notice(build: Build) -> str:
     """Return the paragraph which says that a file is private, and when its facts were read."""
-    times = sorted(time for cluster in content.edition.clusters for time in observation_times(cluster.facts))
-    with use_language(content.site.language):
-        date = render_times(times or [content.site.now or datetime.now(UTC)], "./").striptags()
+    times = sorted(time for cluster in build.edition.clusters for time in observation_times(cluster.facts))
+    with use_language(build.site.language):
+        date = render_times(times or [build.site.now or datetime.now(UTC)], "./").striptags()
         warning = tr("This site has private data. Don't publish it.")
     return f"> **{warning}** {date}\n\n"
 

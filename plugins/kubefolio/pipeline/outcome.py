@@ -9,28 +9,27 @@ from kubefolio.collect.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.publish.record import BuildRecord
 from kubefolio.support.problems import Problem, Severity
 
 
-def sum_up(content: Content) -> BuildRecord:
+def sum_up(build: Build) -> BuildRecord:
     """Return the record of a site that an engine has built."""
-    clusters = [cluster for cluster in content.edition.clusters if not cluster.facts.example]
+    clusters = [cluster for cluster in build.edition.clusters if not cluster.facts.example]
     shown = {
-        cluster.name: cluster.facts if content.site.shows_audit else withhold_audit(cluster.facts)
-        for cluster in clusters
+        cluster.name: cluster.facts if build.site.shows_audit else withhold_audit(cluster.facts) for cluster in clusters
     }
-    missed = [verdict for verdict in content.prose.verdicts.values() if verdict.outcome == "fails"]
+    missed = [verdict for verdict in build.prose.verdicts.values() if verdict.outcome == "fails"]
     return BuildRecord(
         # Without queries: the owner names them, and the gate doesn't scan the record.
         readable={name: list_readable_kinds(facts) for name, facts in shown.items()},
         claims_failed=sum(verdict.stops or verdict.claim.is_result for verdict in missed),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
-        problems=_count_problems(content.log.reported, content.policy),
-        warnings=sum(problem.is_counted for problem in content.log.list_warnings()),
-        is_public=not content.site.is_private,
+        problems=_count_problems(build.log.reported, build.policy),
+        warnings=sum(problem.is_counted for problem in build.log.list_warnings()),
+        is_public=not build.site.is_private,
         is_site_starting=any(cluster.is_site_starting for cluster in clusters),
         cluster_ids={cluster.name: cluster_of(cluster.facts) for cluster in clusters},
     )

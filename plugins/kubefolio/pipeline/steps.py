@@ -1,32 +1,36 @@
-"""The steps from a site's files to its pages. Each returns a frozen value, and `Content` has their order."""
+"""The steps from a site's files to its pages. Each returns a frozen value, and `Build` has their order."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime
-from functools import lru_cache
+from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
 import yaml
 
-from kubefolio.authoring.application_measures import record_mentioned
 from kubefolio.authoring.application_names import ApplicationNames
-from kubefolio.authoring.own_texts import find_published_folders
+from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import OwnPages
+from kubefolio.authoring.wanted import list_wanted
 from kubefolio.authoring.written import read_ledger
 from kubefolio.claims import Ledger
+from kubefolio.collect.assembly import make_edition
 from kubefolio.collect.edition import Edition, choose_cluster
+from kubefolio.collect.for_site import prepare_for_site
+from kubefolio.collect.policy import Policy
+from kubefolio.collect.read import read_clusters
 from kubefolio.collect.reading.fallback import refuse_tracked
+from kubefolio.collect.reading.late_metrics import LateMetrics
 from kubefolio.collect.recording.history import locate_private
-from kubefolio.config.mkdocs_yml import find_options, read_config
+from kubefolio.collect.wanted import Wanted
+from kubefolio.config.mkdocs_yml import find_options
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, choose_texts
-from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.kind_names import list_full_names
 from kubefolio.facts.snapshot import PRIVATE_FILE
-from kubefolio.measures import Catalogue, load_catalogue, measure_on_demand
-from kubefolio.measures.base import Measurement
+from kubefolio.measures import measure_on_demand
 from kubefolio.measures.fleet import measure_fleet
 from kubefolio.privacy.aliases import refuse_published
 from kubefolio.privacy.gate import Exempt
@@ -38,50 +42,17 @@ from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.pages.base import world_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import (
-    Profile,
     claim_targets,
     list_untargeted,
     parse_profile,
     read_objectives,
 )
-from kubefolio.support.files import read_if_there
 from kubefolio.support.frozen import frozen
 from kubefolio.support.git_ignore import ignore_leftovers
 from kubefolio.support.language import ENGLISH, use_language
 from kubefolio.support.owner_file import read_duration
-from kubefolio.support.problems import Place
+from kubefolio.support.problems import Place, Problem, ReportProblems
 from kubefolio.support.yaml_nodes import child, line_of
-
-
-@frozen
-class Setup:
-    """What the owner's files say, before any source is read."""
-
-    config_file: Path
-    settings: Settings
-    profile: Profile
-    catalogue: Catalogue
-    site: Site
-
-
-@frozen
-class MeasuredSite:
-    """A site with its facts. Profile and catalogue use the names of its edition."""
-
-    config_file: Path
-    settings: Settings
-    profile: Profile
-    catalogue: Catalogue
-    site: Site
-    edition: Edition
-    subject: Cluster
-    """The cluster that the portfolio is about."""
-    measurements: Mapping[str, Measurement]
-    measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
-
-    def open_names(self) -> ApplicationNames:
-        """Return a lookup for the names of applications, which keeps track of those that it couldn't judge."""
-        return ApplicationNames(self.edition, self.site.places.folder, self.subject.name)
 
 
 @frozen
@@ -93,38 +64,35 @@ class WrittenSite:
     portfolio: Portfolio
 
 
-def refuse_exposed_secrets(config_file: Path, settings: Settings, published: Sequence[Path]) -> None:
+@frozen
+class SiteFacts:
+    """What the sources gave. Unless the site is private, it's redacted."""
+
+    edition: Edition
+    read_at: datetime | None
+    problems: tuple[Problem, ...] = ()
+    """Those of the sources, which each build that shows these facts reports."""
+
+
+def refuse_exposed_secrets(project: Project, published: Sequence[Path]) -> None:
     """Raise a KubefolioError if private data is in Git, in a published folder, or behind a link from there."""
-    base = config_file.parent
-    refuse_tracked(base / PRIVATE_FILE)
-    refuse_published(settings.aliases, published)
-    if settings.edition == "public":
-        for folder in find_published_folders(config_file):
-            refuse_links_out(folder, base)
-
-
-@lru_cache(maxsize=1)
-def _load_catalogue(measures: str | None, standard: str | None, *_contents: bytes | None) -> Catalogue:
-    """Return the same catalogue while the files stay the same: an owner's measure or check only equals itself."""
-    return load_catalogue(measures, standard)
+    refuse_tracked(project.folder / PRIVATE_FILE)
+    refuse_published(project.settings.aliases, published)
+    if project.settings.edition == "public":
+        for folder in project.published_folders:
+            refuse_links_out(folder, project.folder)
 
 
 def set_up(
-    config_file: Path,
-    settings: Settings,
-    *,
-    language: str,
-    places: Places,
-    exceptions: tuple[Exempt, ...] | None,
-    look: bool,
+    project: Project, *, language: str, places: Places, exceptions: tuple[Exempt, ...] | None, look: bool
 ) -> Setup:
     """Read the owner's profile and measures. The keyword arguments say how the engine builds the site."""
-    ignore_leftovers(config_file.parent, locate_private(Path(settings.history)))
+    settings = project.settings
+    ignore_leftovers(project.folder, locate_private(Path(settings.history)))
     defaults = {name: f"{settings.prefix}{name}/" for name in ("projects", "incidents")}
     profile = parse_profile({**defaults, **choose_texts(settings.portfolio, language)})
-    contents = (read_if_there(Path(file)) for file in (settings.measures, settings.standard) if file)
-    catalogue = _load_catalogue(settings.measures, settings.standard, *contents).with_targets(read_objectives(profile))
-    catalogue = record_mentioned(catalogue, config_file, settings.claims)
+    wanted = list_wanted(project)
+    catalogue = wanted.catalogue.with_targets(read_objectives(profile))
     catalogue = replace(catalogue, kinds=_list_kinds(settings, *settings.clusters))
     catalogue.check_badges(settings.badges)
     site = Site(
@@ -144,7 +112,22 @@ def set_up(
         places=places,
         hardware=settings.hardware_by_cluster,
     )
-    return Setup(config_file, settings, profile, catalogue, site)
+    return Setup(project, profile, replace(wanted, catalogue=catalogue), site)
+
+
+def read_facts(
+    project: Project, wanted: Wanted, policy: Policy, report: ReportProblems, late: LateMetrics | None = None
+) -> SiteFacts:
+    """Read the clusters, and return the edition that the site shows. With `late`, nothing waits for Prometheus."""
+    # When late metrics arrive, the other sources aren't read again, so the time of their reading still applies.
+    now = late.read_at if late else datetime.now(UTC)
+    readings = read_clusters(project, wanted, policy, report, now=now, late=late)
+    edition = make_edition(readings, project, policy, report)
+    del readings  # years of history need the memory of the private facts
+    if late:  # a preview holds the private facts too, until its metrics have arrived
+        late.end_reading()
+    edition = prepare_for_site(edition, project, wanted, policy, report)
+    return SiteFacts(edition, now)
 
 
 def _list_kinds(settings: Settings, *clusters: str) -> tuple[str, ...]:
@@ -155,7 +138,7 @@ def _list_kinds(settings: Settings, *clusters: str) -> tuple[str, ...]:
 
 def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> MeasuredSite:
     """Put the facts into a site. A measure is taken when it's first used."""
-    catalogue = edition.adapt(setup.catalogue)
+    catalogue = edition.adapt(setup.wanted.catalogue)
     subject = choose_cluster(edition.clusters, setup.profile.cluster)
     names = ApplicationNames(edition, setup.site.places.folder, subject.name)
     with use_language(setup.site.language):
@@ -163,18 +146,17 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
         for cluster in edition.clusters:
             of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer)
             if cluster.name:
-                of_cluster = replace(of_cluster, kinds=_list_kinds(setup.settings, cluster.name))
+                of_cluster = replace(of_cluster, kinds=_list_kinds(setup.project.settings, cluster.name))
             by_cluster[cluster.name] = measure_on_demand(cluster.facts, of_cluster, cluster.past)
         measurements = by_cluster.get("") or measure_fleet(by_cluster, names.find_cluster)
     everyday = {names.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
     site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)
-    if edition.facts.example and setup.settings.decisions.audit == "ask":  # the demo has nothing to hide
+    if edition.facts.example and setup.project.settings.decisions.audit == "ask":  # the demo has nothing to hide
         site = replace(site, has_private_audit=False)
     return MeasuredSite(
-        config_file=setup.config_file,
-        settings=setup.settings,
+        project=setup.project,
         profile=msgspec.structs.replace(setup.profile, cluster=subject.name, everyday=everyday),
         catalogue=catalogue,
         site=site,
@@ -200,10 +182,8 @@ def read_written(
     """
     profile = measured.profile
     with use_language(measured.site.language):
-        targets = claim_targets(
-            profile, measured.measurements, measured.catalogue, locate_targets(measured.config_file)
-        )
-    claims = targets + read_ledger(measured.config_file.parent, measured.settings.claims, pages.list_paths(), original)
+        targets = claim_targets(profile, measured.measurements, measured.catalogue, locate_targets(measured.project))
+    claims = targets + read_ledger(measured.project.folder, measured.settings.claims, pages.list_paths(), original)
     projects = pages.list_projects(profile.projects)
     incidents = pages.list_incidents(profile.incidents)
     worlds = {
@@ -224,7 +204,7 @@ def read_written(
     )
     site = replace(
         measured.site,
-        shown=pages.list_measures(read_config(measured.config_file), measured.settings.engine),
+        shown=pages.list_measures(measured.project.config, measured.settings.engine),
         incidents=tuple((str(incident.day), incident.front.title, incident.address) for incident in incidents),
         subject=measured.subject.name,
         address=address,
@@ -232,8 +212,8 @@ def read_written(
     return WrittenSite(site, claims, portfolio)
 
 
-def locate_targets(config_file: Path) -> Iterator[Place]:
-    for file, options in find_options(config_file):
+def locate_targets(project: Project) -> Iterator[Place]:
+    for file, options in find_options(project.config_file):
         targets = child(child(options, "portfolio"), "targets")
         if isinstance(targets, yaml.SequenceNode):
             yield from (Place(file.name, line_of(target)) for target in targets.value)

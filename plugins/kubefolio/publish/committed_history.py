@@ -7,15 +7,15 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.support.files import create_whole
 
 
-def copy_committed_history(settings: Settings, config: Path) -> None:
+def copy_committed_history(project: Project) -> None:
     """Copy each cluster's history from the site's folder to where `$KUBEFOLIO_HISTORY` says, unless one is there."""
-    path = config.parent / str(read_options(config).get("history") or "history.jsonl")
-    committed = msgspec.structs.replace(settings, history=str(path))
+    settings = project.settings
+    committed = msgspec.structs.replace(settings, history=str(project.committed_history))
     for in_git, cluster in zip(_list_clusters(committed), _list_clusters(settings), strict=True):
         source = Path(in_git.history)
         target = Path(cluster.history)

@@ -16,6 +16,7 @@ from kubefolio.cli.deploy.writers.routing import Routing
 from kubefolio.cli.deploy.writers.values import Target
 from kubefolio.cli.deploy.writers.vendor import list_wheels
 from kubefolio.config.load import load_settings
+from kubefolio.config.project import load_project
 from kubefolio.facts.factset import FactSet
 from kubefolio.publish.committed_history import copy_committed_history
 
@@ -138,9 +139,9 @@ def test_a_new_volume_continues_the_committed_history(site, tmp_path, monkeypatc
     on_volume = tmp_path / "volume/history.jsonl"
     monkeypatch.setenv("KUBEFOLIO_HISTORY", str(on_volume))
     (site / "history.jsonl").write_text("committed\n")
-    copy_committed_history(load_settings(CONFIG), CONFIG)
+    copy_committed_history(load_project(CONFIG))
     append(on_volume, "collected\n")
-    copy_committed_history(load_settings(CONFIG), CONFIG)
+    copy_committed_history(load_project(CONFIG))
     assert on_volume.read_text() == "committed\ncollected\n"
 
 

@@ -83,8 +83,8 @@ def test_the_plugin_adds_the_same_pages_as_render(tmp_path: Path) -> None:
     files = config.plugins.on_files(get_files(config), config=config)
     plugin = config.plugins["kubefolio"]
     assert isinstance(plugin, KubefolioPlugin)
-    site = replace(plugin.site, past=plugin.edition.clusters[0].past)
-    expected = {file.path: file.content for file in render(plugin.edition.facts, site)}
+    site = replace(plugin.build.site, past=plugin.build.edition.clusters[0].past)
+    expected = {file.path: file.content for file in render(plugin.build.edition.facts, site)}
     made = (file for file in files if file.generated_by and not file.src_uri.endswith((".png", "LICENSE.txt")))
     assert {file.src_uri: file.content_string for file in made} == expected
     assert "applications/grafana/index.md" not in expected

@@ -21,7 +21,7 @@ def rebuild(config_file):
     config = load_config(str(config_file))
     config.plugins.on_startup(command="serve", dirty=False)
     build(config, serve_url="http://127.0.0.1:8000/")
-    return config.plugins["kubefolio"].content.made
+    return config.plugins["kubefolio"].build.made
 
 
 @pytest.mark.parametrize("edition", ["private", "public"])
@@ -72,32 +72,3 @@ def test_reused_pages_link_to_a_cv_once_it_is_written(tmp_path):
     rebuild(config_file)
     assert "Read my CV" in (tmp_path / "site/index.html").read_text()
     assert "Read my CV" in page.read_text()
-
-
-HOOK = """
-from msgspec.structs import replace
-
-def on_pre_build(config):
-    content = config.plugins["kubefolio"].content
-    content.profile = replace(content.profile, name="Grace")
-    content.unpublished |= {"later.md"}
-    content.prose.warnings.append("from a hook")
-    assert content.has_recent_facts and content.variables and content.prose.measured["nodes.total"]
-    config.extra["prose"] = content.prose
-
-def on_env(env, config, files):
-    assert config.extra["prose"] is config.plugins["kubefolio"].content.prose
-"""
-
-
-def test_what_a_hook_changes_reaches_the_later_steps_of_each_build(tmp_path, caplog):
-    (tmp_path / "hook.py").write_text(HOOK)
-    pages = {"index.md": '{{ portfolio("hero") }}\n\nSee [more](later.md).\n', "later.md": "# Later\n"}
-    config_file = write_site(tmp_path, pages, [{"kubefolio": {**SMALL, "only": ["data"]}}], hooks=["hook.py"])
-    for _ in range(2):
-        caplog.clear()
-        rebuild(config_file)
-        home = (tmp_path / "site/index.html").read_text()
-        assert "Grace" in home
-        assert "See more." in home
-        assert "from a hook" in caplog.text

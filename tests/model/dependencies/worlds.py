@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.dependencies import find_dependencies
 from kubefolio.sources.gitops.files.settings import GitopsSettings
@@ -72,7 +72,7 @@ def read_folders(root, manifests_by_folder):
 
 def _read_folder(folder):
     sources = SourcesSettings(gitops=GitopsSettings(url=str(folder)))
-    return collect(Settings(sources=sources), datetime(2026, 11, 20, tzinfo=UTC))
+    return read_live(Settings(sources=sources), datetime(2026, 11, 20, tzinfo=UTC))
 
 
 def edges(facts):

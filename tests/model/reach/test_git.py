@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
@@ -30,7 +30,7 @@ HOMELABS = {
 
 
 def read(folder):
-    return collect(Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(folder)))), NOW)
+    return read_live(Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(folder)))), NOW)
 
 
 def application(name, **values):
@@ -96,7 +96,7 @@ def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
 
 @pytest.mark.comparison
 def test_one_answer_gives_every_application_of_upstreams_charts_a_zone():
-    facts = collect(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / "stack.json")))), NOW)
+    facts = read_live(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / "stack.json")))), NOW)
     answered = tick(facts, "argo.example.com")
     assert {application.zone for application in applications(answered)} == {"internet", "network", "inside"}
 

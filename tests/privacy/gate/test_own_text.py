@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from kubefolio.authoring.own_texts import open_own_files, read_prose
+from kubefolio.config.project import load_project
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.gate import search_site
@@ -22,7 +23,7 @@ def find_leaks(folder, markdown, built, known=()):
     for path, text in {"404.html": "", **built}.items():
         site.write(f"site/{path}", text)
     _, hits = search_site(folder / "site", known, (), (), Decisions())
-    return trace(hits, open_own_files(folder / "mkdocs.yml", known, Decisions()), {"generated.html"})
+    return trace(hits, open_own_files(load_project(folder / "mkdocs.yml"), known, Decisions()), {"generated.html"})
 
 
 @pytest.mark.slow
@@ -42,7 +43,7 @@ def test_a_hidden_name_that_our_code_has_too_stops_the_build_at_its_line(tmp_pat
 def test_what_a_page_tells_us_is_no_mention_of_a_name(tmp_path):
     SmallSite(tmp_path).write("docs/a.md", '---\napplications:\n  - immich\n---\n{{ portfolio("hero") }}\n')
     hidden = [KnownValue("name", name, "public.yml") for name in ("immich", "portfolio")]
-    assert drop_our_words(hidden, read_prose(tmp_path / "mkdocs.yml")) == ()
+    assert drop_our_words(hidden, read_prose(load_project(tmp_path / "mkdocs.yml"))) == ()
 
 
 def test_a_value_is_one_finding_however_many_files_repeat_it(tmp_path):

@@ -11,7 +11,7 @@ import yaml
 from msgspec.structs import replace
 
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.collect.reading.track_record import add_track_record
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
@@ -153,7 +153,7 @@ class Owner:
             options = {"sources": {name: sources[name] for name in self.lab.sources}, "portfolio": {"name": "Ada"}}
             options["kinds"] = self.lab.kinds
             settings = replace(load_settings(self.site.folder / "mkdocs.yml", options), edition="public")
-            facts = collect(settings, TIMES[stage])
+            facts = read_live(settings, TIMES[stage])
         facts = add_track_record(facts, settings, TIMES[stage], ignore, reads_past=True)
         write_snapshot(facts, self._home / "private.json")
 

@@ -9,9 +9,9 @@ import pytest
 import urllib3
 import yaml
 
-from kubefolio.collect.read import read_site
 from kubefolio.config.settings import Settings
 from tests.cli.writers.own_site import follow_advice, write_own_site
+from tests.editions import read_site
 from tests.model.manifests import thing
 from tests.real.fresh.parties import TOKEN, Collector, Laptop, Runner, World, publish_extension
 from tests.real.servers.definitions import build_crds

@@ -17,13 +17,14 @@ from bs4 import BeautifulSoup, Tag
 from kubefolio.authoring.application_measures import record_mentioned
 from kubefolio.claims import check_claims
 from kubefolio.claims.results import parse_results
-from kubefolio.collect.read import read_site
 from kubefolio.config.load import load_settings
+from kubefolio.config.project import load_project
 from kubefolio.facts.promql_text import add_matcher
 from kubefolio.measures import Catalogue, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.result_days import read_days
 from kubefolio.rendering.results import Results
+from tests.editions import read_site
 from tests.real.month.cluster import list_objects
 from tests.real.month.events import COLLECTIONS, GOOD_MONTH, QUIET_COLLECTIONS, Event
 from tests.real.month.exporters import COPY, Copy, list_copies
@@ -144,7 +145,7 @@ class Site:
         self._repository = folder / "gitops"
         self._sources = sources
         self._settings = load_settings(folder / "mkdocs.yml")
-        self._catalogue = record_mentioned(_WithoutUsage(), folder / "mkdocs.yml", None)
+        self._catalogue = record_mentioned(_WithoutUsage(), load_project(folder / "mkdocs.yml"))
         self._claims = parse_results(_PAGE, "docs/index.md")
         self._html = markdown.markdown(_PAGE, extensions=["tables"])
         self._builds: dict[tuple[Event, int], Build] = {}

@@ -11,7 +11,7 @@ from bs4 import BeautifulSoup
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.cli.advice.exposure import examine_exposure
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.rendering.components.notice import Site
 from kubefolio.rendering.diagram.views import draw_diagram
@@ -106,7 +106,7 @@ def list_objects(random):
 def build(seed):
     """Return the world of a seed or a dump, and its pages by address."""
     if seed in DUMPS:
-        facts = collect(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / seed)))), NOW)
+        facts = read_live(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / seed)))), NOW)
     else:
         facts = read_objects(list_objects(Random(seed)))  # noqa: S311  # no secret
     world = World(facts, PRIVATE)

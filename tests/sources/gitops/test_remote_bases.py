@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
-from kubefolio.collect.read import collect
+from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.suggestions import suggest_option
@@ -125,7 +125,7 @@ def test_what_is_patched_has_no_default_class_since_the_base_may_set_another(tmp
     defaults = {f"{name}.yaml": application(name, of_chart(name)) for name in ("traefik", "longhorn")}
     write(tmp_path, overlay(patches=[patch(WITH_HOST), patch(change)]) | defaults)
     sources = SourcesSettings(gitops=GitopsSettings(url=str(tmp_path)))
-    facts = collect(Settings(sources=sources), datetime(2026, 11, 20, tzinfo=UTC))
+    facts = read_live(Settings(sources=sources), datetime(2026, 11, 20, tzinfo=UTC))
     (web,) = (each for each in applications(facts) if each.name == "web")
     assert [name_door(way, web) for way in web.ways] == [door]
     assert entry in suggest_option(locate(facts), web.ways)

@@ -11,6 +11,7 @@ from pathlib import Path
 from kubefolio.authoring.addresses import list_main_pages, list_post_addresses
 from kubefolio.authoring.application_names import ApplicationNames
 from kubefolio.authoring.page_files import PAGE_SUFFIXES, is_hidden
+from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import SiteFile, name_source
 from kubefolio.authoring.unpublished.attachments import remove_unused
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
@@ -20,9 +21,8 @@ from kubefolio.authoring.unpublished.private_patterns import OPTION
 from kubefolio.authoring.written import list_unpublished
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.last_data import find_last_data
-from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import read_overrides
-from kubefolio.pipeline.steps import MeasuredSite, Setup
+from kubefolio.config.project import Project
 from kubefolio.rendering.prompts import render_prompt
 from kubefolio.support.errors import PageError
 from kubefolio.support.frozen import frozen
@@ -103,13 +103,13 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     is_translation = main is not setup
     # A preview shows drafts, unless the owner has asked to see the site as visitors will.
     shows_drafts = policy.is_serving and read_overrides().get("edition") != "public"
-    drafts_and_excluded = list_unpublished(setup.config_file, shows_drafts=shows_drafts)
-    files = PrivateFiles(setup.config_file, drafts_and_excluded, main.settings.private_docs)
+    drafts_and_excluded = list_unpublished(setup.project, shows_drafts=shows_drafts)
+    files = PrivateFiles(setup.project, drafts_and_excluded, main.project.settings.private_docs)
     advice = list(map(_advise, files.list_advice()))
 
-    last_build = find_memory(main.config_file, policy) / "docs.json"
+    last_build = find_memory(main.project, policy) / "docs.json"
     # A private site may show every file, so its preview shouldn't wait for a long Git history.
-    past = OncePrivate(main.config_file, files, [last_build], with_git=not main.site.is_private)
+    past = OncePrivate(main.project, files, [last_build], with_git=not main.site.is_private)
     exposed_pages = _find_exposed_pages(past, files)
     # A page with an unclear `private:` counts as private for now. It mustn't be remembered so: it may be only text.
     if not is_translation and not files.mistakes:
@@ -128,20 +128,19 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
         advice += map(_advise, _describe_possible_leaks(past, files))
     report(advice)
 
-    main_config = read_config(main.config_file) if is_translation else files.config
-    site_url = str(main_config.get("site_url") or "")
+    site_url = str(main.project.config.get("site_url") or "")
     left_out = LeftOut(drafts_and_excluded, private=frozenset(files.paths), docs=files.docs, site_url=site_url)
     if main.site.is_private:
         return left_out
     # Zensical's preview never has a finished site from which unused attachments could be deleted.
-    can_delete_later = not (policy.is_serving and main.settings.engine == "zensical")
+    can_delete_later = not (policy.is_serving and main.project.settings.engine == "zensical")
     held_back = _select_held_back(past, files, can_delete_later=can_delete_later)
     return _add_private_files(left_out, setup, files, held_back)
 
 
-def find_memory(config_file: Path, policy: Policy) -> Path:
+def find_memory(project: Project, policy: Policy) -> Path:
     """Return the folder that keeps a site's last build: the one that a server was given, or else the site's cache."""
-    return policy.last_data or find_last_data(config_file.resolve())
+    return policy.last_data or find_last_data(project.config_file.resolve())
 
 
 def _find_exposed_pages(past: OncePrivate, files: PrivateFiles) -> set[str]:
@@ -214,9 +213,9 @@ def _add_private_files(left_out: LeftOut, setup: Setup, files: PrivateFiles, hel
     kept_if_linked = frozenset(files.attachments - held_back)
     never_built = left_out.private - kept_if_linked
     # A link can name a private page by its URL too. A URL that a generated page shares must stay a link.
-    generated_pages = list_main_pages(setup.site.places.folder, setup.settings.clusters)
+    generated_pages = list_main_pages(setup.site.places.folder, setup.project.settings.clusters)
     page_urls = files.list_addresses(generated_pages)
-    post_urls = list_post_addresses(setup.config_file, left_out.private)  # the blog plugin makes these from the date
+    post_urls = list_post_addresses(setup.project, left_out.private)  # the blog plugin makes these from the date
     return replace(
         left_out,
         unpublished=left_out.unpublished | never_built,

@@ -13,6 +13,7 @@ from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.unpublished.private_commits import CommitReader, read_git
 from kubefolio.authoring.unpublished.private_trail import DocsState, ReadBlob, Trail, is_text, scramble
 from kubefolio.collect.reading.last_data import make_private_folder
+from kubefolio.config.project import Project
 from kubefolio.facts.migrations.caches import find_private_pages
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.log_cache import LogCache, LogStart
@@ -40,9 +41,9 @@ class _Memory(msgspec.Struct):
 class OncePrivate:
     """The files of a site that were private, and that nothing keeps out or publishes now."""
 
-    def __init__(self, config_file: Path, files: PrivateFiles, memories: Sequence[Path], *, with_git: bool) -> None:
-        """Take `mkdocs.yml`, today's files, and the files that may keep the last build."""
-        self._config_file = config_file
+    def __init__(self, project: Project, files: PrivateFiles, memories: Sequence[Path], *, with_git: bool) -> None:
+        """Take the site, today's files, and the files that may keep the last build."""
+        self._project = project
         self._files = files
         self._memories = memories
         self._memory = _Memory()
@@ -97,7 +98,7 @@ class OncePrivate:
         head = ""
         logs = LogCache(cache_folder())
         with suppress(SourceError):
-            head = logs.recall(_find_last_edit, self._config_file.parent, "HEAD", str(docs.resolve()))
+            head = logs.recall(_find_last_edit, self._project.folder, "HEAD", str(docs.resolve()))
         if not head or read_git(docs, "config", "--get-regexp", "promisor"):  # it would fetch each old page on its own
             return Trail()
         is_whole = read_git(docs, "rev-parse", "--is-shallow-repository") == "false"
@@ -108,7 +109,7 @@ class OncePrivate:
                 return self._texts[blob] if blob in self._texts else scramble(blobs.read(blob)[:_MAX_BYTES])
 
             if self._memory.head != head:
-                self._memory.commits = CommitReader(self._config_file, self._files, blobs).follow(read)
+                self._memory.commits = CommitReader(self._project, self._files, blobs).follow(read)
                 self._memory.head = head if is_whole else ""
             trail = self._advance(self._memory.commits, read)
             self.has_past |= is_whole and bool(self._memory.commits.state.blobs)

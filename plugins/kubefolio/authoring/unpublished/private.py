@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cached_property
 from itertools import filterfalse
-from pathlib import Path, PurePosixPath
+from pathlib import PurePosixPath
 from urllib.parse import urlsplit
 
 from kubefolio.authoring.links import ALL_BELOW
@@ -21,7 +21,8 @@ from kubefolio.authoring.page_files import (
 from kubefolio.authoring.unpublished.file_uses import FileUses, links_by_name
 from kubefolio.authoring.unpublished.private_mark import MarkReader, PrivateMark
 from kubefolio.authoring.unpublished.private_patterns import OPTION, PrivatePatterns, is_misplaced
-from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, PLUGIN, list_plugins, read_config, read_options
+from kubefolio.config.mkdocs_yml import LANGUAGES_PLUGIN, PLUGIN, list_plugins
+from kubefolio.config.project import Project
 from kubefolio.facts.values import mappings
 from kubefolio.support.page_text import blank_code
 from kubefolio.support.problems import Problem, Severity
@@ -36,27 +37,27 @@ _FOUND_BY_NAME = re.compile(
 class PrivateFiles:
     """The private files of a site. A page whose mark is unclear counts as private."""
 
-    def __init__(self, config_file: Path, unpublished: Collection[str], patterns: str = "") -> None:
+    def __init__(self, project: Project, unpublished: Collection[str], patterns: str = "") -> None:
         """Sort the files in docs/ into private, published and unmarked ones, and note what stops a public build.
 
-        Take `mkdocs.yml`, the drafts and excluded pages, and patterns besides those of its `private_docs`.
+        Take the site, the drafts and excluded pages, and patterns besides those of its `private_docs`.
         """
-        self._base = config_file.parent
-        self.config = read_config(config_file)
+        self._base = project.folder
+        self.config = project.config
         self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self.config).items()}
         self._locales = [each.get("locale") for each in mappings((self._plugins.get("i18n") or {}).get("languages"))]
-        self.docs = self._base / str(self.config.get("docs_dir") or "docs")
+        self.docs = project.docs
         self.all = set(list_docs(self.docs))
         """The paths of all files in docs/."""
         self._unpublished = unpublished
         self._links_by_name = links_by_name(self.config)
-        options = self._plugins.get(PLUGIN) or read_options(config_file)  # zensical.toml may leave them to mkdocs.yml
+        options = self._plugins.get(PLUGIN) or project.options_of()  # zensical.toml may leave them to mkdocs.yml
         self.patterns = PrivatePatterns(f"{patterns}\n{options.get(OPTION) or ''}", self.docs, self.all)
         self.mistakes = set[Problem]()
         """Why no public site may be built, each with its place."""
         if is_misplaced(self.config):
             text = f"nothing reads '{OPTION}' there. Move it below '{PLUGIN}:'"
-            self.mistakes.add(Problem(Severity.ERROR, text, config_file.name))
+            self.mistakes.add(Problem(Severity.ERROR, text, project.config_file.name))
 
         self.meta_name: str = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
         reader = MarkReader(self.docs, self.all, self.meta_name)

@@ -15,6 +15,7 @@ from kubefolio.authoring.unpublished.private_mark import read_folder_mark, read_
 from kubefolio.authoring.unpublished.private_patterns import OPTION, PrivatePatterns
 from kubefolio.authoring.unpublished.private_trail import DocsState, ReadBlob, Trail
 from kubefolio.config.mkdocs_yml import list_config_files, list_inherited, parse_config
+from kubefolio.config.project import Project
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.errors import SettingsError, SourceError
 from kubefolio.support.text import TextError
@@ -43,13 +44,16 @@ class _End(NamedTuple):
 class CommitReader:
     """Replays the commits that changed docs/ or the site's configuration."""
 
-    def __init__(self, config_file: Path, files: PrivateFiles, blobs: git.Blobs) -> None:
+    def __init__(self, project: Project, files: PrivateFiles, blobs: git.Blobs) -> None:
         """Take `mkdocs.yml`, today's files, and what reads the repository's blobs."""
         self._files = files
         self._blobs = blobs
         top = Path(read_git(files.docs, "rev-parse", "--show-toplevel"))
         self._prefix = read_git(files.docs, "rev-parse", "--show-prefix")
-        configs = map(Path.resolve, {config_file, *list_config_files(config_file.parent), *list_inherited(config_file)})
+        configs = map(
+            Path.resolve,
+            {project.config_file, *list_config_files(project.folder), *list_inherited(project.config_file)},
+        )
         paths = [file.relative_to(top).as_posix() for file in configs if file.is_relative_to(top)]
         self._configs = sorted(paths)
         log = git.run(top, [*_LOG, *_RAW, "--", self._prefix or ".", *paths]).decode(errors="replace")
@@ -66,7 +70,7 @@ class CommitReader:
         pages = sorted(filter(PAGE_OR_COPY.fullmatch, self._ever))
         self._originals = [(page, other) for page in pages for other in files.list_originals(page) if other != page]
         assets = (path for path in self._ever if not path.endswith(PAGE_SUFFIXES))
-        self._uses = FileUses(config_file.parent, files.docs, files.config, assets)
+        self._uses = FileUses(project.folder, files.docs, files.config, assets)
         self._find_mark = cache(self._read_mark)
         self._find_option = cache(self._read_option)
         self._match = cache(self._match_patterns)

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
+from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.finding import Finding
 from kubefolio.collect.recording.history import read_lines
 from kubefolio.collect.recording.public_history import choose_public_values, describe_committed, has_private_values
+from kubefolio.config.project import load_project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history_parts import IsPublic
 from kubefolio.facts.snapshot import PUBLIC_FILE, is_encrypted
-from kubefolio.measures import load_catalogue
 
 ONLY_PRIVATE = "  # only to a private repository"
 """Follows a command that commits or pushes a snapshot."""
@@ -34,11 +36,12 @@ def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Find
 
 def examine_histories(settings: Settings) -> Iterator[Finding]:
     """Yield a warning for each history with totals that the site hides: on disk, or in the last commit."""
-    catalogue = load_catalogue(settings.measures, settings.standard)
+    project = replace(load_project(CONFIG), settings=settings)
+    wanted = list_wanted(project)
     for name in settings.clusters or ("",):
-        cluster = settings.of_cluster(name) if name else settings
+        cluster = project.of_cluster(name).settings
         history = Path(cluster.history)
-        is_public = _ignore_applications(choose_public_values(cluster, catalogue, CONFIG, name))
+        is_public = _ignore_applications(choose_public_values(project.of_cluster(name), wanted, name))
         if cluster.sources.is_live and has_private_values(read_lines(history), is_public):
             text = f"{history.name} has totals that your site hides. Don't commit it yet"
             yield Finding("warning", text, "History", next="kubefolio build  # moves them out of Git's sight")

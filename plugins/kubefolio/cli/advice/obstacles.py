@@ -6,10 +6,9 @@ from collections.abc import Callable, Iterable, Iterator
 from datetime import UTC, datetime
 from functools import cached_property, partial
 
-from msgspec.structs import replace
-
 from kubefolio.cli.site import OwnSite
-from kubefolio.collect.read import read_site
+from kubefolio.collect.policy import INSPECTION
+from kubefolio.collect.wanted import Wanted
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
@@ -20,10 +19,12 @@ from kubefolio.measures.base import Measure, format_value
 from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.ownership import find_managed_workloads
 from kubefolio.model.verdict import Shown, Verdict
+from kubefolio.pipeline.steps import read_facts
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.dependencies.advice import describe_advice
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.problems import ignore
 from kubefolio.support.terminal import plain
 
 _MAX_LINES = 10
@@ -89,7 +90,7 @@ class Obstacles:
         if application:  # these lists are about all applications
             return []
         edition = self._site.edition
-        for objective in self._site.catalogue.objectives:
+        for objective in self._site.measured.catalogue.objectives:
             if name.startswith((f"{objective.id}.availability.", f"{objective.id}.error_budget.")):
                 return _collect(partial(_list_outages, objective, measure.window), edition.clusters, cluster)
         if name not in _WEAK_POINTS:
@@ -107,9 +108,8 @@ class Obstacles:
         if site.settings.edition == "private":
             return site.edition.clusters
         try:
-            return read_site(
-                replace(site.settings, edition="private"), datetime.now(UTC), catalogue=site.catalogue
-            ).clusters
+            private = site.project.with_settings(edition="private")
+            return read_facts(private, Wanted(site.measured.catalogue), INSPECTION, ignore).edition.clusters
         except KubefolioError:
             return site.edition.clusters
 

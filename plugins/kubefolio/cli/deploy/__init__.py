@@ -5,7 +5,6 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -36,15 +35,14 @@ from kubefolio.cli.deploy.writers.repository import find_remote
 from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
-from kubefolio.collect.reading.live import read_sources
+from kubefolio.collect.read import glance_at
 from kubefolio.config.load import load_settings
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_FILE
-from kubefolio.measures import CATALOGUE
 from kubefolio.model.zones import state_exposure
 from kubefolio.sources.kubernetes.client import KubernetesSettings
-from kubefolio.support.problems import ignore
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
 _AFTER_WARNINGS = "kubefolio doctor --deploy  # once you've dealt with the warnings"
@@ -140,7 +138,7 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     cluster = settings.sources.kubernetes or KubernetesSettings()
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
     with working("Reading"):
-        facts = read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore, kinds=settings.kinds)
+        facts = glance_at(Project(CONFIG, settings), sources)
     return state_exposure(facts, settings.exposure)
 
 

@@ -24,6 +24,7 @@ from kubefolio.cli.terminal.output import MARKS, Finding, working
 from kubefolio.collect.reading.collected import has_snapshot
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import EDITION, export_overrides, override
+from kubefolio.config.project import load_project
 from kubefolio.config.settings import Settings
 from kubefolio.privacy.blocked import find_blocked
 from kubefolio.publish.committed_history import copy_committed_history
@@ -89,7 +90,7 @@ def _build(command: str, folder: str, edition: str) -> Finding:
     """Return whether a build succeeds. The owner's site and history stay as they are."""
     arguments = [sys.executable, "-m", *command.split(), f"--site-dir={folder}/site"]
     with working("Building the site"), override(edition=edition, history=f"{folder}/history.jsonl"):
-        copy_committed_history(load_settings(CONFIG), CONFIG)
+        copy_committed_history(load_project(CONFIG))
         build = subprocess.run(arguments, env=export_overrides(), capture_output=True, check=False)  # noqa: S603  # ours
     if build.returncode:
         if edition != load_settings(CONFIG).edition:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import open_site
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.overrides import override
 from kubefolio.privacy.aliases import ALIAS, read_table
@@ -12,13 +12,13 @@ from kubefolio.support.language import tr_known, use_language
 def explain_labels() -> list[Finding]:
     """Return a line for each label of the public site, with the name behind it, if the owner's table has that."""
     with override(edition="public"):
-        site = OwnSite()
+        site = open_site()
     table = read_table(site.settings.aliases)
     lines = []
-    with use_language(site.site.language):
+    with use_language(site.build.site.language):
         for cluster in site.edition.clusters:
             prefix = f"{cluster.name}: " if cluster.name else ""
-            labels = site.site.labels.about(cluster.name)
+            labels = site.build.site.labels.about(cluster.name)
             for alias, label in dict.fromkeys((*labels.by_alias.items(), *labels.by_namespace.items())):
                 name = ALIAS.sub(lambda part: table.get(part[0], "?"), alias)
                 lines.append(f"{prefix}{tr_known(label)} is {name} ({alias})")

@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, datetime
 from functools import partial
 from itertools import chain
 from pathlib import Path
@@ -16,16 +15,18 @@ from kubefolio.authoring.mentions import describe_mention, find_mentions
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, working
-from kubefolio.collect.reading.live import read_sources
+from kubefolio.collect.name_survey import survey_with_old_key
+from kubefolio.collect.policy import GLANCE
+from kubefolio.collect.read import read_clusters
 from kubefolio.collect.recording.history import locate_private
-from kubefolio.collect.recording.recall import fingerprint_uptime, recall_uptime
+from kubefolio.collect.recording.recall import fingerprint_uptime
 from kubefolio.collect.stated.statements import add_statements
-from kubefolio.config.load import load_settings
+from kubefolio.collect.wanted import Wanted
 from kubefolio.config.overrides import override
+from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
-from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.problems import refuse_unread
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.measures import load_catalogue
@@ -49,7 +50,6 @@ from kubefolio.privacy.encryption import decrypt, encrypt, is_encrypted_with, re
 from kubefolio.privacy.key_mistakes import explain_mishandled_key
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import key_of
-from kubefolio.privacy.redact import Redactor
 from kubefolio.support.errors import SettingsError, SnapshotError
 from kubefolio.support.files import write_together
 from kubefolio.support.git_ignore import keep_line_ends
@@ -94,7 +94,8 @@ def _take_letters(alias: str) -> str:
 def change_key(old_file: Path) -> list[Finding]:
     """Rewrite the choices, the histories and encrypted snapshots, all or none. The file has the old key or table."""
     with override(edition="public"):
-        settings = load_settings(CONFIG)
+        project = load_project(CONFIG)
+    settings = project.settings
     table = read_table(AliasSettings(table=str(old_file)))
     old_key = b"" if table else read_text(old_file).strip().encode()
     notices: list[Problem] = []
@@ -107,7 +108,7 @@ def change_key(old_file: Path) -> list[Finding]:
     clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
     if old_key:
         for cluster in clusters:
-            _learn_names(cluster, translation, table.values())
+            _learn_names(replace(project, settings=cluster), translation, table.values())
 
     files = dict(_translate_choices(settings, translation))
     for cluster in clusters:
@@ -173,43 +174,31 @@ def _list_encrypted(settings: Settings) -> list[Path]:
     return [Path(name) for name in {settings.snapshot or "", name_snapshot()} if is_encrypted(name)]
 
 
-def _learn_names(settings: Settings, translation: _Translation, in_table: Iterable[str]) -> None:
+def _learn_names(project: Project, translation: _Translation, in_table: Iterable[str]) -> None:
     """Redact the cluster with the old key, to see what each alias stood for."""
-    facts = add_statements(_read_cluster(settings, translation), settings, may_be_old=True, is_unattended=True)
-    redactor = Redactor(settings.decisions, translation.old_key, (facts,))
-    redactor.redact(facts)
-    names = redactor.names
-    translation.add_names(redactor.aliases.table().values())
+    settings = project.settings
+    facts = add_statements(_read_cluster(project, translation), settings, may_be_old=True, is_unattended=True)
+    names, name_by_alias = survey_with_old_key(settings.decisions, translation.old_key, facts)
+    translation.add_names(name_by_alias.values())
     translation.add_names(map(key_of, chain(names.own, *names.found.values())))
     # With a collector, only the table has real names.
     private = [KnownValue("name", name, FILE) for name in in_table if names.is_kept_private(name)]
-    for mention in find_mentions(CONFIG, {*private, *names.list_private()}, names):
+    for mention in find_mentions(project, {*private, *names.list_private()}, names):
         translation.add_names([key_of(describe_mention(mention.name, mention.place.file, mention.text))])
 
 
-def _read_cluster(settings: Settings, translation: _Translation) -> FactSet:
+def _read_cluster(project: Project, translation: _Translation) -> FactSet:
     """Return a cluster's facts. Reading Prometheus asks for the fingerprint of each probe and Service."""
+    settings = project.settings
     if not settings.sources.is_live:
         is_plain = settings.snapshot and not is_encrypted(settings.snapshot)
         return read_snapshot(Path(str(settings.snapshot))) if is_plain else FactSet()
 
-    def recall(cluster: FactSet) -> Memory:
-        return replace(recall_uptime(settings, ignore, cluster), fingerprint=translation.fingerprint)
-
-    catalogue = load_catalogue(settings.measures, settings.standard)
+    wanted = Wanted(load_catalogue(settings.measures, settings.standard), fingerprint=translation.fingerprint)
     problems: list[Problem] = []
     with working("Reading"):
-        facts = read_sources(
-            settings.sources,
-            catalogue,
-            datetime.now(UTC),
-            ignore,
-            problems.extend,
-            recall=recall,
-            splits=settings.applications.splits,
-            exposure=settings.exposure,
-            kinds=settings.kinds,
-        )
+        (reading,) = read_clusters(project, wanted, GLANCE, problems.extend)
+    facts = reading.cluster.facts
     refuse_unread(facts, "the site keeps its old key", problems)
     return facts
 

@@ -11,10 +11,9 @@ from kubefolio.authoring.mentions import (
     find_mentions,
     find_unapproved_lines,
 )
-from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, Level
 from kubefolio.collect.edition import Edition
-from kubefolio.config.load import load_settings
+from kubefolio.config.project import Project
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.known import KnownValue
@@ -23,16 +22,16 @@ from kubefolio.support.problems import Place
 from kubefolio.support.terminal import is_owners_terminal
 
 
-def find_private_names(known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:
+def find_private_names(project: Project, known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:
     """Yield each line of the owner's pages with a name that `public.yml` keeps private. `names` knows the accepted."""
     private = [value for value in known if value.kind == "name"]
     problem = f"has a name that {FILE} keeps private"
     if not (names and private):
-        yield from _describe(find_lines(CONFIG, private), "error", problem)
+        yield from _describe(find_lines(project, private), "error", problem)
         return
-    accepted = load_settings(CONFIG).decisions.text
+    accepted = project.settings.decisions.text
     step = "Change the sentence, or if it's only a word there, accept it in a terminal: kubefolio review"
-    mentions = find_mentions(CONFIG, private, names)
+    mentions = find_mentions(project, private, names)
     in_paths = [] if is_owners_terminal() else [mention.name for mention in mentions if not mention.place.line]
     for name, place, _, entry in mentions:
         if place.file.endswith(".md") and place.line and entry not in accepted:
@@ -42,9 +41,9 @@ def find_private_names(known: Iterable[KnownValue], names: Names | None = None) 
             )
 
 
-def find_unapproved_names(edition: Edition) -> Iterator[Finding]:
+def find_unapproved_names(project: Project, edition: Edition) -> Iterator[Finding]:
     """Yield a warning for each line with a name that isn't published."""
-    return _describe(find_unapproved_lines(CONFIG, edition), "warning", HAS_UNAPPROVED)
+    return _describe(find_unapproved_lines(project, edition), "warning", HAS_UNAPPROVED)
 
 
 def _describe(places: Iterable[Place], level: Level, problem: str) -> Iterator[Finding]:

@@ -16,9 +16,10 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.choices import ask_choice, ask_yes_or_no
 from kubefolio.cli.terminal.output import Finding, count, working
-from kubefolio.config.load import load_settings
+from kubefolio.collect.policy import TRIAL
 from kubefolio.config.overrides import override
-from kubefolio.pipeline.trial import Trial
+from kubefolio.config.project import Project, load_project
+from kubefolio.pipeline.build import Build
 from kubefolio.privacy.decisions import FILE, write_decisions
 from kubefolio.privacy.findings import Leak, Mention, is_acceptable, write_entry
 from kubefolio.privacy.gate import WHY_MISSING
@@ -55,17 +56,19 @@ class Manner:
     """Enter accepts everything but credentials: the owner's site had this text before it had kubefolio."""
 
 
-def review_text(known: Sequence[KnownValue], manner: Manner, *, has_mentions: bool = False) -> list[Finding]:
+def review_text(
+    project: Project, known: Sequence[KnownValue], manner: Manner, *, has_mentions: bool = False
+) -> list[Finding]:
     """Let the owner accept what the privacy scan finds in their own text, and save that in `public.yml`.
 
     Return how much was accepted and what still stops the build, without quoting a private value.
     `known` are the private values to look for. `has_mentions` says that a page has a private name.
     """
-    settings = load_settings(CONFIG)
+    settings = project.settings
     if settings.edition == "private":
         return []
     decisions = settings.decisions
-    own_files = open_own_files(CONFIG, known, decisions)
+    own_files = open_own_files(project, known, decisions)
     # A trial build is slow. But a site with its own theme may have plugins that write what's in none of its files.
     needs_build = not settings.look or manner.repeats or decisions.text or has_mentions or _has_findings(own_files)
     if not needs_build:
@@ -97,9 +100,9 @@ def _has_findings(own: OwnFiles) -> bool:
 
 def _find_leaks(engine: str) -> Sequence[Leak]:
     """Build the site in a temporary folder, so that the findings are exactly those of the next build."""
-    trial = Trial()
+    trial = Build(TRIAL)
     with TemporaryDirectory() as folder, override(edition="public"), working("Reading your pages"):
-        load_engine(engine).build_site(CONFIG, Path(folder), trial)
+        load_engine(engine).build_site(load_project(CONFIG), Path(folder), trial)
     return [leak for leak in trial.leaks if leak.finding.kind != "position"]  # a build removes positions
 
 

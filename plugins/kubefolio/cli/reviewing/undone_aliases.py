@@ -7,18 +7,19 @@ import re
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from kubefolio.authoring.own_texts import INSTRUCTIONS, find_published_folders
+from kubefolio.authoring.own_texts import INSTRUCTIONS
 from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.collect.name_survey import NameSurvey
 from kubefolio.config.mkdocs_yml import find_options
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.names import Names, key_of, list_key_runs
-from kubefolio.privacy.redact import Redactor
 from kubefolio.privacy.unapproved import list_our_words
 from kubefolio.support.programs import run
 from kubefolio.support.terminal import is_owners_terminal
@@ -30,13 +31,14 @@ _APPLICATION = re.compile(r"(?:app:|apps/|@|(?:name|application)=)\W*([\w./-]+)|
 _VALUE = re.compile(r"""[^\s,"'\[\]{}]+""")
 
 
-def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding]:
+def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[Finding]:
     """Yield one warning about the paths, links and options that name an application with an alias."""
+    settings = project.settings
     private = _list_private_titles(names)
     # These have their own warning, which says what to write instead.
     entries = {entry for stated in _list_answers(settings) for entry in stated.entries}
     places = []
-    for file in _list_committed(settings) if private else ():
+    for file in _list_committed(project) if private else ():
         in_path = sorted(_find_names(file, private))
         shown = file if is_owners_terminal() else conceal_in_path(file, in_path)
         if in_path:
@@ -57,12 +59,12 @@ def warn_of_undone_aliases(settings: Settings, names: Names) -> Iterator[Finding
         yield Finding("warning", "\n".join(lines))
 
 
-def warn_of_private_entries(settings: Settings, redactor: Redactor) -> Iterator[Finding]:
+def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[Finding]:
     """Yield a warning about the entries of `exposure` with a host or a name that the public site doesn't show."""
     answers = _list_answers(settings)
     entries = dict.fromkeys(entry for stated in answers for entry in stated.entries)
-    titles = _list_private_titles(redactor.names)
-    private = [entry for entry in entries if _has_private_part(entry, redactor) or _find_names(entry, titles)]
+    titles = _list_private_titles(survey.names)
+    private = [entry for entry in entries if _has_private_part(entry, survey) or _find_names(entry, titles)]
     if not private:
         return
     file = next((file for file, _ in find_options(CONFIG)), CONFIG)
@@ -76,7 +78,7 @@ def warn_of_private_entries(settings: Settings, redactor: Redactor) -> Iterator[
     else:
         lines.append("Add `others: unknown` then, or what the internet reaches may be shown as private.")
     for stated in answers:
-        lines += _offer_gateways(stated, private, redactor)
+        lines += _offer_gateways(stated, private, survey)
     yield Finding("warning", "\n".join(lines))
 
 
@@ -89,12 +91,12 @@ def _list_answers(settings: Settings) -> list[StatedExposure]:
     return [cluster.exposure for cluster in clusters if cluster.exposure]
 
 
-def _offer_gateways(stated: StatedExposure, private: Collection[str], redactor: Redactor) -> Iterator[str]:
+def _offer_gateways(stated: StatedExposure, private: Collection[str], survey: NameSurvey) -> Iterator[str]:
     """Yield how the entry of a gateway can replace those of its private hosts, and leave its public hosts public."""
     internet = stated.internet or ()
     gateways = dict.fromkeys(entry.partition("@")[2] for entry in stated.network if entry in private)
     for gateway in filter(None, gateways):
-        if gateway in internet or _has_private_part(gateway, redactor):
+        if gateway in internet or _has_private_part(gateway, survey):
             continue
         may_be_behind = (entry for entry in internet if entry.endswith(f"@{gateway}") or "/" not in entry)
         yield f"To keep the map as it is, list {gateway} under network, in place of its hosts there."
@@ -108,10 +110,10 @@ def _without(entries: Collection[str], line: str) -> str:
     return _VALUE.sub(lambda value: "" if value[0] in entries else value[0], line)
 
 
-def _has_private_part(entry: str, redactor: Redactor) -> bool:
+def _has_private_part(entry: str, survey: NameSurvey) -> bool:
     """Return whether pages would replace a part of an entry like `a.example.com@gateway/edge/internal`."""
     for part in re.split("[@/]", entry):
-        show = redactor.texts.by_mark[Mark.HOST if "." in part else Mark.NAME]
+        show = survey.show_by_mark[Mark.HOST if "." in part else Mark.NAME]
         if show(part) != part:
             return True
     return False
@@ -124,11 +126,12 @@ def _find_names(text: str, private: frozenset[str]) -> frozenset[str]:
     return unusual | private.intersection(list_key_runs(used_as_names))
 
 
-def _list_committed(settings: Settings) -> list[str]:
+def _list_committed(project: Project) -> list[str]:
     """Return the pages and settings that Git has, or would get from `git add`."""
-    docs = find_published_folders(CONFIG)[0]
+    settings = project.settings
     paths = filter(
-        None, (str(docs), str(CONFIG), FILE, settings.claims or "claims.yml", settings.measures, settings.standard)
+        None,
+        (str(project.docs), str(CONFIG), FILE, settings.claims or "claims.yml", settings.measures, settings.standard),
     )
     files = []
     for path in paths:  # one by one, because Git refuses a path outside the repository

@@ -13,7 +13,7 @@ import click
 
 from kubefolio.cli.advice.metrics import discover
 from kubefolio.cli.deploy.writers.vendor import CHART
-from kubefolio.cli.site import OwnSite
+from kubefolio.cli.site import open_site
 from kubefolio.cli.terminal.output import Finding
 from kubefolio.config.environment import find_source
 from kubefolio.config.overrides import override
@@ -71,7 +71,7 @@ def _offer_repository(url: str, *, asks: bool) -> tuple[str, Finding]:
         return "", Finding("skipped", f"Your GitOps repository isn't connected. To add it, {later}")
     try:
         with reading_only([url]), override(edition="private", prometheus=""):
-            repository = OwnSite().edition.facts.repository.value
+            repository = open_site().edition.facts.repository.value
         problem = repository.missing if isinstance(repository, Missing) else ""
     except KubefolioError as error:
         problem = str(error)

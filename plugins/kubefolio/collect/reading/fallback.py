@@ -12,7 +12,7 @@ import msgspec
 from kubefolio.collect.reading.collected import open_newest
 from kubefolio.collect.reading.losses import is_other_cluster
 from kubefolio.collect.reading.named_kinds import complete_named
-from kubefolio.collect.reading.snapshots import Snapshot
+from kubefolio.collect.reading.snapshots import Snapshot, open_snapshot
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
@@ -26,14 +26,14 @@ from kubefolio.support.errors import SettingsError, SnapshotError, SourceError
 from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
-def open_untracked(path: Path, aliases: AliasSettings) -> Snapshot:
-    """Return what a snapshot has, or its collector's if that's newer.
+def open_untracked(path: Path, aliases: AliasSettings, *, or_collected: bool = True) -> Snapshot:
+    """Return what a snapshot has, or with `or_collected`, its collector's if that's newer.
 
     Raises:
         SnapshotError: it can't be read.
         SettingsError: it has private data and Git tracks it.
     """
-    snapshot = open_newest(path, aliases)
+    snapshot = open_newest(path, aliases) if or_collected else open_snapshot(path, aliases)
     if snapshot.facts.edition == "private" and not snapshot.facts.example:
         refuse_tracked(path)
     return snapshot

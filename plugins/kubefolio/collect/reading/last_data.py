@@ -25,10 +25,10 @@ from msgspec.structs import replace
 from kubefolio.collect.policy import DEFAULT, Policy
 from kubefolio.collect.reading.completion import complete_from
 from kubefolio.collect.reading.losses import has_own_workloads, is_empty, is_other_cluster, list_lacking, lists_nothing
-from kubefolio.collect.reading.track_record import wants_track_record
-from kubefolio.config.mkdocs_yml import locate_config, read_config
+from kubefolio.config.mkdocs_yml import locate_config
 from kubefolio.config.overrides import read_overrides
-from kubefolio.config.settings import Settings, SourcesSettings
+from kubefolio.config.project import Project
+from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import NOT_RECORDED, PENDING, Missing, Origin, Reading
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.merge import seen
@@ -104,9 +104,9 @@ def _identify_repository(source: str) -> str:
     return source if is_git_url(source) else os.path.realpath(source)
 
 
-def list_last_data(config_file: Path, policy: Policy = DEFAULT) -> list[Path]:
+def list_last_data(project: Project, policy: Policy = DEFAULT) -> list[Path]:
     """Return all files with a site's last data, of any cluster and any sources, the newest first."""
-    folders = [_find_site_folder(config_file)]
+    folders = [_find_site_folder(project.config_file)]
     if policy.last_data:  # a build for a server saves in a separate folder
         folders.append(policy.last_data)
     files_by_name = {}  # the site's folder may link to a server's file, which is only listed once
@@ -127,10 +127,15 @@ class LastData:
     that the owner needs to restore it.
     """
 
-    def __init__(self, settings: Settings, config_file: Path, policy: Policy = DEFAULT) -> None:
-        """Choose the folder and file names for the cluster in `settings`, and move files with an older name there."""
-        self._settings = settings
-        self._config_file = config_file
+    def __init__(self, project: Project, policy: Policy, *, keeps_track_record: bool) -> None:
+        """Choose the folder and file names for a project's cluster, and move files with an older name there.
+
+        `keeps_track_record` says that the site shows one, so that facts without it mustn't erase the saved one.
+        """
+        settings = project.settings
+        config_file = project.config_file
+        self._project = project
+        self._keeps_track_record = keeps_track_record
         self._policy = policy
         self._cluster_name = next(iter(settings.cluster_names), "cluster")  # a site's only cluster has no name
         # A server's clone moves with each commit, so its policy names a folder that stays the same.
@@ -139,7 +144,7 @@ class LastData:
         self._sources_key = sources_folder.name
         self._is_site_on_owners_computer = is_owners_computer() and locate_config(config_file).is_file()
         # Other builds only save what they show: `try` has no site, and CI may upload its cache.
-        self.is_kept = self._is_site_on_owners_computer or policy.shows_last_data
+        self.is_kept = policy.saves_last_data and (self._is_site_on_owners_computer or policy.shows_last_data)
         with suppress(OSError):  # the next build tries again
             self._migrate_files(sources_folder)
 
@@ -153,7 +158,7 @@ class LastData:
     def _list_files(self, sources_key: str = "*") -> list[Path]:
         """Return this cluster's files with any cluster ID, the newest first. `sources_key` limits them to a source."""
         pattern = self.locate("*", sources_key).name
-        return [file for file in list_last_data(self._config_file, self._policy) if file.match(pattern)]
+        return [file for file in list_last_data(self._project, self._policy) if file.match(pattern)]
 
     def keep(self, live: FactSet, report: ReportProblems = ignore) -> FactSet:
         """Complete live facts from the last data where a reading failed, save the result, and return it.
@@ -167,7 +172,7 @@ class LastData:
             return self._save_with_earlier_metrics(live, report)
         file = self.locate(cluster_of(live))
         # `check` and `diff` read Git without the track record, and mustn't erase it for a site that shows it.
-        if not policy.shows_last_data and wants_track_record(self._settings, self._config_file):
+        if not policy.shows_last_data and self._keeps_track_record:
             live = _carry_track_record(live, file)
         # A preview has no --accept-loss, so it accepts a role that was narrowed, unless nothing can be listed.
         accepts_loss = policy.accepts_loss or (policy.is_serving and not lists_nothing(live))
@@ -181,7 +186,7 @@ class LastData:
         # A link lets the site's other builds scan for those names too.
         if self._is_site_on_owners_computer and policy.last_data:
             with suppress(OSError):  # such as when the link exists
-                site_folder = make_private_folder(_find_site_folder(self._config_file))
+                site_folder = make_private_folder(_find_site_folder(self._project.config_file))
                 (site_folder / file.name).symlink_to(file)
         return facts
 
@@ -252,7 +257,7 @@ class LastData:
         """
         oldest_first = reversed(self._list_files())
         newest_by_id = {_read_id(file): file for file in oldest_first}
-        skipped_ids = ("", current_id, *self._settings.rebuilt_from)
+        skipped_ids = ("", current_id, *self._project.settings.rebuilt_from)
         files = [file for cluster_id, file in newest_by_id.items() if cluster_id not in skipped_ids]
         # A reinstallation can take many attempts, and each leaves the small file of an empty cluster.
         return sorted(files, key=os.path.getsize, reverse=True)
@@ -268,7 +273,7 @@ class LastData:
                 continue
             former_id = _read_id(file)
             has_same_sources = self.locate(former_id).exists()
-            choose_cluster = f"--from {self._cluster_name} " if self._settings.cluster_names else ""
+            choose_cluster = f"--from {self._cluster_name} " if self._project.settings.cluster_names else ""
             step = f"To see its private site: kubefolio serve {choose_cluster}--from {shlex.quote(str(file))}"
 
             if lists_nothing(facts):  # the cluster is down or refuses us, and no last data stands in for it
@@ -295,7 +300,7 @@ class LastData:
             unnamed_files = list_unnamed_files(
                 self._cluster_name, sources_folder, output_folder, has_from_option=has_from_option
             )
-        index_folder = find_last_data(locate_config(self._config_file).resolve())
+        index_folder = find_last_data(locate_config(self._project.config_file).resolve())
         move_last_data(self._cluster_name, sources_folder, index_folder, unnamed_files, self._prepare_place)
 
     def _find_output_folder(self, *, has_from_option: bool) -> Path | None:
@@ -303,8 +308,8 @@ class LastData:
         policy = self._policy
         if policy.last_data or (has_from_option and not policy.stays_online):
             return None
-        site_dir = policy.site_dir or str(read_config(self._config_file).get("site_dir") or "site")
-        return find_last_data(self._config_file.parent / site_dir)
+        site_dir = self._project.folder / policy.site_dir if policy.site_dir else self._project.site_dir
+        return find_last_data(site_dir)
 
     def _prepare_place(self, file: Path, sources_key: str) -> Path | None:
         """Return the path that a file's data belongs at, in a folder that exists; None if it's missing or damaged."""
@@ -313,13 +318,6 @@ class LastData:
             return None
         make_private_folder(self._folder)
         return self.locate(cluster_of(facts), sources_key)
-
-
-def keep_last_data(
-    live: FactSet, settings: Settings, config_file: Path, policy: Policy = DEFAULT, report: ReportProblems = ignore
-) -> FactSet:
-    """Complete a cluster's live facts from its last data where a reading failed, save the result, and return it."""
-    return LastData(settings, config_file, policy).keep(live, report)
 
 
 def make_private_folder(folder: Path) -> Path:

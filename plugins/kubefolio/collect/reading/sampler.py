@@ -12,8 +12,8 @@ from zlib import crc32
 import msgspec
 from msgspec.structs import replace
 
-from kubefolio.collect.edition import make_redactor
 from kubefolio.collect.reading.live import list_gitops_readings
+from kubefolio.collect.redactor import make_redactor
 from kubefolio.config.settings import Settings, TrackRecordSettings
 from kubefolio.facts.base import Origin
 from kubefolio.facts.factset import FactSet, fields_of, forget_results

@@ -8,11 +8,13 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from kubefolio.collect.edition import Edition, list_scan_names
+from kubefolio.collect.edition import Edition
+from kubefolio.collect.name_survey import list_scan_names
 from kubefolio.collect.reading.collected import open_newest
 from kubefolio.collect.reading.losses import find_shortfall, is_other_cluster, list_lacking
 from kubefolio.collect.reading.snapshots import Snapshot
 from kubefolio.collect.stated.statements import add_statements
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import UNREAD, Missing, Reading
 from kubefolio.facts.factset import FactSet, cluster_of, readings
@@ -35,11 +37,12 @@ def recall_names(settings: Settings, files: Iterable[Path], read: Iterable[FactS
                 yield Snapshot(facts, list_scan_names(settings, stated))
 
 
-def open_for_names(facts: FactSet, settings: Settings, config_file: Path) -> Snapshot | None:
+def open_for_names(facts: FactSet, project: Project) -> Snapshot | None:
     """Return a cluster's encrypted snapshot if its facts lack names, even if only the pipeline builds from that."""
+    settings = project.settings
     file = Path(settings.snapshot or "")
     if not (is_encrypted(file) or settings.cluster_names):
-        file = config_file.with_name(ENCRYPTED_FILE)
+        file = project.folder / ENCRYPTED_FILE
     if is_encrypted(file):
         with suppress(KubefolioError):  # there's none, or no key for it
             snapshot = open_newest(file, settings.aliases)

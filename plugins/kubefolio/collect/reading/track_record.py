@@ -7,18 +7,13 @@ collectors read no past commits.
 
 from __future__ import annotations
 
-import re
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
-from pathlib import Path
 
 from msgspec.structs import replace
 
-from kubefolio.authoring.written import list_private
 from kubefolio.collect.reading.sampler import Sampler
 from kubefolio.collect.recording.history import is_other_history, skim_history
-from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings, choose_texts
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
@@ -37,23 +32,6 @@ _MAX_PAST = 23
 """With the present, that's 24 commits."""
 _STEPS = (1, 3, 6, 12)
 """Months between samples. Each divides the next, so a repository that gets older keeps samples that it has."""
-_BLOCK = re.compile(rb"""portfolio\(\s*["']track_record["']""")
-
-
-def wants_track_record(settings: Settings, config_file: Path) -> bool:
-    """Return whether a site has the `track_record` option, or a page with the block."""
-    if settings.track_record:
-        return True
-    if not config_file.is_file():
-        return False
-    docs = config_file.parent / str(read_config(config_file).get("docs_dir") or "docs")
-    for page in docs.rglob("*.md"):
-        with suppress(OSError):  # the engine reports it
-            if not _BLOCK.search(page.read_bytes()):
-                continue
-            if settings.edition == "private" or page.relative_to(docs).as_posix() not in list_private(config_file):
-                return True
-    return False
 
 
 def add_track_record(
@@ -83,15 +61,17 @@ def add_track_record(
     return replace(facts, repository=replace(facts.repository, value=(repository,)))
 
 
-def advise_on_track_record(clusters: Sequence[Cluster]) -> str:
-    """Return what to do for a site that has the block and no track record; nothing if a failure has said why."""
+def advise_on_track_record(clusters: Sequence[Cluster]) -> Iterator[Problem]:
+    """Yield what to do for a site that has the block and no track record, unless a failure has said why."""
     for cluster in clusters:
         has_commits = cluster.is_live and any(repository.commit for repository in seen(cluster.facts.repository))
         if has_commits or find_track_record(cluster.facts) or failed_sources(cluster.facts):
-            return ""
-    if not any(cluster.is_live for cluster in clusters):
-        return "track record: the snapshot has none. Save it again, with sources.gitops set: kubefolio snapshot"
-    return "track record: there are no commits to read. Set sources.gitops to the URL or the top folder of a repository"
+            return
+    if any(cluster.is_live for cluster in clusters):
+        advice = "there are no commits to read. Set sources.gitops to the URL or the top folder of a repository"
+    else:
+        advice = "the snapshot has none. Save it again, with sources.gitops set: kubefolio snapshot"
+    yield Problem(Severity.ADVICE, f"track record: {advice}")
 
 
 def _choose_days(start: date, end: date) -> list[date]:

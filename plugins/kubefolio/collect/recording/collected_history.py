@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kubefolio.collect.reading.snapshots import open_snapshot
 from kubefolio.collect.recording.history import Show, read_both_files, read_lines
-from kubefolio.config.mkdocs_yml import read_options
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.past.hidden_versions import rename_lines
 from kubefolio.facts.past.history import History, State, skim, skip_misdated
@@ -24,13 +24,14 @@ def skim_with_collected(collected: str, settings: Settings, show: Show = str) ->
     return History(skip_misdated(skim(lines)))
 
 
-def add_committed_history(settings: Settings, config: Path, snapshot: Path) -> None:
+def add_committed_history(project: Project, snapshot: Path) -> None:
     """Add the days in the site's folder to a history outside it, which a collector will put into `snapshot`."""
+    settings = project.settings
     if settings.cluster_names:  # each of several clusters has a history of its own
         return
     history = Path(settings.history)
-    committed = config.parent / str(read_options(config).get("history") or "history.jsonl")
-    committed_snapshot = config.with_name(ENCRYPTED_FILE)
+    committed = project.committed_history
+    committed_snapshot = project.folder / ENCRYPTED_FILE
     others = []
     if committed.resolve() != history.resolve():
         others.append(read_lines(committed))

@@ -7,17 +7,16 @@ from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
-from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.config.settings import Settings, choose_texts
+from kubefolio.collect.wanted import Wanted
+from kubefolio.config.project import Project
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import decode_lines
 from kubefolio.facts.past.history_parts import IsPublic, select_public
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
-from kubefolio.measures import Catalogue
 from kubefolio.measures.audit import is_about_what_runs
 from kubefolio.sources.gitops.files import git
-from kubefolio.support.errors import LedgerError, SnapshotError, SourceError
+from kubefolio.support.errors import SnapshotError, SourceError
 
 _RECOVERY = ("backups", "restores")
 """The measures and protections that need the history's `backups`."""
@@ -28,26 +27,28 @@ def is_traffic(group: str, key: str) -> bool:
     return group == "traffic" or (group in ("measures", "ranges") and key.startswith("traffic."))
 
 
-def may_be_committed(history: Path, config_file: Path) -> bool:
+def may_be_committed(history: Path, site_folder: Path) -> bool:
     """Return whether a history is in the site's folder or a repository. That of a pod or a collector isn't."""
     folders = history.resolve().parents
-    return config_file.resolve().parent in folders or any((folder / ".git").exists() for folder in folders)
+    return site_folder.resolve() in folders or any((folder / ".git").exists() for folder in folders)
 
 
 def _keep_all(_group: str, _key: str) -> bool:
     return True
 
 
-def choose_public_values(settings: Settings, catalogue: Catalogue, config_file: Path, cluster: str = "") -> IsPublic:
+def choose_public_values(project: Project, wanted: Wanted, cluster: str = "") -> IsPublic:
     """Return which values stay in a cluster's history file. All do beside a plain snapshot, which tells more."""
+    settings = project.settings
+    catalogue = wanted.catalogue
     history = Path(settings.history)
     decisions = settings.decisions
-    hides = (decisions.hides_audit or decisions.traffic == "hide") and may_be_committed(history, config_file)
+    hides = (decisions.hides_audit or decisions.traffic == "hide") and may_be_committed(history, project.folder)
     if not hides or _has_plain_snapshot(history):
         return _keep_all
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
     recovered = {""} if set(decisions.protections) & set(_RECOVERY) else set()
-    for name in map(parse_measure_name, list_named_measures(settings, config_file)):
+    for name in map(parse_measure_name, wanted.list_named_measures()):
         if name.cluster in ("", cluster):
             shown = name._replace(application=name.application and catalogue.refer(name.application))
             chosen.add(shown.in_cluster)
@@ -74,23 +75,6 @@ def _has_plain_snapshot(history: Path) -> bool:
     if history.with_name(ENCRYPTED_FILE).exists():
         return False
     return bool(_read_committed(history.with_name(PUBLIC_FILE), "-t"))
-
-
-def list_named_measures(settings: Settings, config_file: Path) -> Collection[str]:
-    """Return the measures that the owner names in a badge, a target, a public page or a claim."""
-    # These import the pages, which a collector doesn't need.
-    from kubefolio.authoring.named_measures import find_measures  # noqa: PLC0415
-    from kubefolio.authoring.written import read_claims, read_pages  # noqa: PLC0415
-    from kubefolio.rendering.portfolio.profile import parse_profile  # noqa: PLC0415
-
-    names = set(settings.badges or ())
-    for target in parse_profile(choose_texts(settings.portfolio, "")).targets:
-        names.update(target.names)
-    with suppress(LedgerError):  # a build reports it
-        config = read_config(config_file)
-        names.update(*(find_measures(text, config, settings.engine) for _, text in read_pages(config_file)))
-        names.update(*(claim.names for claim in read_claims(config_file, settings.claims).claims))
-    return names
 
 
 def _read_committed(file: Path, part: str = "-p") -> bytes:

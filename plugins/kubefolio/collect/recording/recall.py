@@ -5,10 +5,10 @@ from __future__ import annotations
 import hmac
 from functools import partial
 
-from kubefolio.collect.edition import find_lasting_key
 from kubefolio.collect.options import CollectingOptions
 from kubefolio.collect.recording.history import is_other_history, skim_history
 from kubefolio.collect.recording.traffic import read_kept_traffic
+from kubefolio.collect.redactor import find_lasting_key
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.traffic_history import recall_traffic

@@ -28,14 +28,15 @@ from kubefolio.collect.recording.public_history import (
     is_traffic,
     may_be_committed,
 )
+from kubefolio.collect.source_problems import judge_sources
+from kubefolio.collect.wanted import Wanted
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.facts.past.history_parts import select_public
 from kubefolio.facts.problems import failed_sources
-from kubefolio.measures import Catalogue
-from kubefolio.pipeline.rules import judge_sources, list_blockers
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.support.errors import SnapshotError
@@ -47,18 +48,17 @@ from kubefolio.support.problems import Problem, ReportProblems, Severity
 class Recorder:
     """The histories of the clusters in one edition of a site."""
 
-    settings: Settings
+    project: Project
     edition: Edition
-    catalogue: Catalogue
+    wanted: Wanted
     report: ReportProblems
-    config_file: Path
 
     def may_record(self, policy: Policy) -> bool:
         """Return whether a cluster is live, no problem stops the build, and the alias key is the history's."""
-        if list_blockers(judge_sources(self.edition), policy):
+        if any(map(policy.stops_at, judge_sources(self.edition))):
             return False
         is_live = any(cluster.is_live for cluster in self.edition.clusters)
-        return is_live and may_record(self.settings, self.edition, self.report, self.config_file)
+        return is_live and may_record(self.project, self.edition, self.report)
 
     def attach_histories(self, *, records: bool) -> Edition:
         """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
@@ -74,7 +74,8 @@ class Recorder:
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
-        settings = self.settings.of_cluster(cluster.name) if cluster.name else self.settings
+        project = self.project.of_cluster(cluster.name)
+        settings = project.settings
         facts = cluster.facts
         path = settings.history
         past = self._read_past(cluster, settings)
@@ -89,7 +90,7 @@ class Recorder:
             if is_worth_recording(facts):
                 del past  # recording reads it again, and years of it are too large to hold twice
                 with _writing_history(self.report):
-                    record_state(cluster, settings, self.edition, self.catalogue, self.report, self.config_file)
+                    record_state(cluster, project, self.edition, self.wanted, self.report)
                 past = skim_history(path, self.edition.recall)
             elif facts.edition == "public":
                 self.report([Problem(Severity.ADVICE, f"{path}: nothing is recorded while a source can't be read")])
@@ -110,29 +111,26 @@ def _writing_history(report: ReportProblems) -> Iterator[None]:
         report([Problem(Severity.UPKEEP, str(error))])
 
 
-def may_record(settings: Settings, edition: Edition, report: ReportProblems, config_file: Path) -> bool:
+def may_record(project: Project, edition: Edition, report: ReportProblems) -> bool:
     """Return whether this computer's aliases are those of a history that others share; if not, warn."""
+    settings = project.settings
     history = Path(settings.history)
     changed_key = describe_changed_key(edition.names, settings.aliases)
-    if changed_key and may_be_committed(history, config_file):
+    if changed_key and may_be_committed(history, project.folder):
         report([Problem(Severity.ADVICE, f"{history.name}: nothing is recorded. {changed_key}")])
         return False
     return True
 
 
-def record_state(
-    cluster: Cluster,
-    settings: Settings,
-    edition: Edition,
-    catalogue: Catalogue,
-    report: ReportProblems,
-    config_file: Path,
-) -> None:
+def record_state(cluster: Cluster, project: Project, edition: Edition, wanted: Wanted, report: ReportProblems) -> None:
     """Add a cluster's public facts to its history, and keep what the site hides out of the file that's committed."""
+    settings = project.settings
     name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
-    catalogue = replace(edition.adapt(catalogue), refer=Speller(replace(cluster, name=name), edition.names).refer)
-    catalogue = replace(catalogue, mentioned=(*catalogue.mentioned, *list_used_counts(settings, config_file)))
-    is_public = choose_public_values(settings, catalogue, config_file, cluster.name)
+    speller = Speller(replace(cluster, name=name), edition.names)
+    catalogue = edition.adapt(wanted.catalogue)
+    mentioned = (*catalogue.mentioned, *list_used_counts(settings, wanted))
+    catalogue = replace(catalogue, refer=speller.refer, mentioned=mentioned)
+    is_public = choose_public_values(project, replace(wanted, catalogue=catalogue), cluster.name)
     path = Path(settings.history)
     had_conflict = is_in_conflict(path)
     facts = edition.reword(cluster).facts

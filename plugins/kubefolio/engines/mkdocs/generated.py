@@ -17,13 +17,13 @@ from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import get_toc
 
-from kubefolio.authoring.empty_pages import prune_nav
 from kubefolio.authoring.menus import walk_nav
 from kubefolio.config.mkdocs_yml import list_inherited
+from kubefolio.engines.empty_pages import prune_nav
 from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.engines.mkdocs.internals import run_first
 from kubefolio.engines.mkdocs.theme import language_of
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.inputs import stamp
 from kubefolio.pipeline.placement import refuse_replacing
 from kubefolio.rendering.components.encode import decode_punctuation, encode, replace_invisible
@@ -130,23 +130,23 @@ class ListedPage(GeneratedPage):
     """A generated page that another one lists, and the owner's navigation doesn't. There may be thousands."""
 
 
-def add_pages(files: Files, config: MkDocsConfig, content: Content) -> bool:
+def add_pages(files: Files, config: MkDocsConfig, build: Build) -> bool:
     """Add the generated files, never in place of the owner's. Return whether the owner's `nav` names one of them."""
-    links = content.links
+    links = build.links
     config.nav = prune_nav(links.notes.replace_in_nav(config.nav), links.notes.paths)
     named = {path: title for _, title, path in walk_nav(config.nav)}
     notes = {page: files.get_file_from_path(note) for page, note in links.notes.by_page.items()}
     for path in links.notes.paths:
         files.remove(files.src_uris[path])
-    content.prose.warnings += links.notes.mistakes
+    build.prose.warnings += links.notes.mistakes
     taken = {file.dest_uri: file.src_uri for file in files}
-    for generated in content.made:
+    for generated in build.made:
         # As bytes, which no system changes: facts.json may be signed.
         data = generated if isinstance(generated, Document) else generated.content.encode()
         file = generate_file(config, generated.path, data)
-        file.dest_uri = f"{content.places.above}{file.dest_uri}"
+        file.dest_uri = f"{build.places.above}{file.dest_uri}"
         refuse_replacing(taken.get(file.dest_uri))
-        is_listed = is_listed_elsewhere(generated.path, content.places.folder)
+        is_listed = is_listed_elsewhere(generated.path, build.places.folder)
         if isinstance(generated, Document):
             kind = ListedPage if is_listed and generated.path not in named else GeneratedPage
             page = kind(named.get(generated.path) or None, file, config, generated, notes.get(generated.path))
@@ -154,7 +154,7 @@ def add_pages(files: Files, config: MkDocsConfig, content: Content) -> bool:
         if is_listed or (config.nav and generated.path not in named):
             file.inclusion = InclusionLevel.NOT_IN_NAV
         files.append(file)
-    return any(generated.path in named for generated in content.made)
+    return any(generated.path in named for generated in build.made)
 
 
 def find_source(page: Page | None) -> File | None:

@@ -9,7 +9,7 @@ from mkdocs.config.defaults import MkDocsConfig
 
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.losses import ACCEPT_LOSS
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.outcome import sum_up
 from kubefolio.publish.record import RECORD, parse_record, read_record, write_record
 from kubefolio.support.programs import run
@@ -39,6 +39,6 @@ def compare_with_branch(policy: Policy, config: MkDocsConfig) -> Policy:
     )
 
 
-def leave_record(content: Content, site: Path) -> None:
+def leave_record(build: Build, site: Path) -> None:
     """Write the record that gets pushed with a site."""
-    write_record(msgspec.structs.replace(sum_up(content), hidden=read_record(site).hidden), site)
+    write_record(msgspec.structs.replace(sum_up(build), hidden=read_record(site).hidden), site)

@@ -10,28 +10,28 @@ from kubefolio.engines.mkdocs import internals, theme
 from kubefolio.engines.mkdocs.other_plugins import share_look
 from kubefolio.engines.mkdocs.shared_blocks import share_blocks
 from kubefolio.engines.unused_options import UNUSED, name_unstyled, name_unused_metadata
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.look import SCRIPT, STYLESHEET, list_versions
 from kubefolio.rendering.portfolio.seo import build_head
 from kubefolio.support.problems import Problem, Severity
 
 
-def add_look(config: MkDocsConfig, content: Content) -> None:
+def add_look(config: MkDocsConfig, build: Build) -> None:
     """Add our templates to the theme, or without our look, only our stylesheet and script."""
-    if content.site.look:
-        _report_unused(content, theme.add_templates(config))
+    if build.site.look:
+        _report_unused(build, theme.add_templates(config))
         if "encryptcontent" in config.plugins:
-            content.report([Problem(Severity.ADVICE, "encryptcontent's password form needs 'look: false'")])
+            build.report([Problem(Severity.ADVICE, "encryptcontent's password form needs 'look: false'")])
     else:
-        config.extra_css.insert(0, f"{content.places.folder}{STYLESHEET}")
-        config.extra_javascript.append(f"{content.places.folder}{SCRIPT}")
-        if not content.is_guest:
+        config.extra_css.insert(0, f"{build.places.folder}{STYLESHEET}")
+        config.extra_javascript.append(f"{build.places.folder}{SCRIPT}")
+        if not build.is_guest:
             config.extra.setdefault("scope", "/")  # else an inline script of Material differs on every page
     if "i18n" not in config.plugins:  # it copies the theme for each language
         internals.skip_listing_icons(config)
 
 
-def apply_look(env: Environment, config: MkDocsConfig, nav: Navigation, files: Files, content: Content) -> None:
+def apply_look(env: Environment, config: MkDocsConfig, nav: Navigation, files: Files, build: Build) -> None:
     """Give the templates their variables and files, once all pages are rendered."""
 
     def describe(page: Page | None) -> str:
@@ -39,29 +39,29 @@ def apply_look(env: Environment, config: MkDocsConfig, nav: Navigation, files: F
             return ""
         title = page.meta.get("title") or page.title
         text = page.meta.get("description") or config.site_description
-        return build_head(content.portfolio, page.url, str(title or ""), str(text or ""))
+        return build_head(build.portfolio, page.url, str(title or ""), str(text or ""))
 
     theme.translate_templates(env, config)
-    theme.add_mermaid(files, config, look=content.site.look, folder=content.site.places.folder)
-    if content.site.look or content.policy.is_serving:
+    theme.add_mermaid(files, config, look=build.site.look, folder=build.site.places.folder)
+    if build.site.look or build.policy.is_serving:
         theme.keep_compiled(env)
-    if content.site.look:
+    if build.site.look:
         share_blocks(env, config, nav, files)
         share_look(env, config)
         own_pages = [file.page for file in files if file.page and not file.generated_by]
-        _report_unused(content, name_unstyled({page.file.src_uri: page.content or "" for page in own_pages}))
-        usual_pages = (page for page in own_pages if not content.portfolio.is_laid_out(page.file.src_uri))
-        _report_unused(content, name_unused_metadata({page.file.src_uri: page.meta for page in usual_pages}))
+        _report_unused(build, name_unstyled({page.file.src_uri: page.content or "" for page in own_pages}))
+        usual_pages = (page for page in own_pages if not build.portfolio.is_laid_out(page.file.src_uri))
+        _report_unused(build, name_unused_metadata({page.file.src_uri: page.meta for page in usual_pages}))
     else:
-        theme.add_versions(config, list_versions(content.made))
+        theme.add_versions(config, list_versions(build.made))
     env.globals["kubefolio"] = {
         "head": describe,
-        **content.list_data(),
+        **build.list_data(),
         "search_index": "search/search_index.json",
         "search_worker": theme.find_worker(files, config),
     }
 
 
-def _report_unused(content: Content, names: str) -> None:
+def _report_unused(build: Build, names: str) -> None:
     if names:
-        content.report([Problem(Severity.ADVICE, f"{names}: {UNUSED}")])
+        build.report([Problem(Severity.ADVICE, f"{names}: {UNUSED}")])

@@ -23,6 +23,7 @@ from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.preview_log import Logged, follow_build
+from kubefolio.pipeline.build import Build
 from kubefolio.support.errors import KubefolioError
 
 if TYPE_CHECKING:
@@ -43,17 +44,17 @@ _NO_MISTAKES = re.compile(r"git|rss|^root$|^kubefolio$")
 """The loggers whose warnings stay in the terminal: those about uncommitted pages, and that of our advice."""
 
 
-def keep_building_after_mistakes(config: MkDocsConfig) -> None:
+def keep_building_after_mistakes(config: MkDocsConfig, build: Build) -> None:
     """Let a preview's build go on after a warning, a mistake in a macro, or a page that can't be rendered."""
     follow_build(config)
     if macros := config.plugins.get("macros"):
         macros.config["on_error_fail"] = False  # it would end the server
     internals.run_first(config, "pre_page", _guard_rendering)
     config.plugins.events["env"].append(_drop_missing_templates)
-    vars(config.plugins)["on_page_markdown"] = _run_markdown_plugins
+    vars(config.plugins)["on_page_markdown"] = partial(_run_markdown_plugins, build)
 
 
-def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:
+def _run_markdown_plugins(build: Build, markdown: str, *, page: Page, config: MkDocsConfig, files: Files) -> str:
     plugins = config.plugins
     try:
         return type(plugins).on_page_markdown(plugins, markdown, page=page, config=config, files=files)
@@ -62,7 +63,7 @@ def _run_markdown_plugins(markdown: str, *, page: Page, config: MkDocsConfig, fi
             raise
         path = page.file.src_uri
         if isinstance(error, KubefolioError | TemplateError):
-            text = describe_macro_mistake(Path(config.config_file_path), path, str(error)).text
+            text = describe_macro_mistake(build.project, path, str(error)).text
         else:
             text = f"docs/{path}: {internals.find_failed_plugin(error)} failed: {type(error).__name__}: {error}"
         log.error(text)  # noqa: TRY400

@@ -12,30 +12,30 @@ from mkdocs.structure.nav import Link, Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.utils import dirname_to_title
 
-from kubefolio.authoring.empty_pages import prune_nav
+from kubefolio.engines.empty_pages import prune_nav
+from kubefolio.engines.menu import list_menu_pages, list_pages_to_add, name_section
 from kubefolio.engines.mkdocs.generated import GeneratedPage
 from kubefolio.engines.mkdocs.internals import link_pages, place_below
-from kubefolio.pipeline.content import Content
-from kubefolio.pipeline.menu import list_menu_pages, list_pages_to_add, name_section
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.components.links import APPLICATIONS, ENVIRONMENTS, is_listed_elsewhere
 
 
-def find_listing(file: File, content: Content) -> str:
+def find_listing(file: File, build: Build) -> str:
     """Return the path of the page that lists this one, which then needs no place in the navigation."""
-    if is_listed_elsewhere(file.src_uri, content.places.folder):
+    if is_listed_elsewhere(file.src_uri, build.places.folder):
         folder = file.src_uri.rsplit("/", 2)[0].removesuffix("/teams")
-        folder = folder.removesuffix(f"/{PurePosixPath(content.site.places.lists).name}")
+        folder = folder.removesuffix(f"/{PurePosixPath(build.site.places.lists).name}")
         return f"{folder}/index.md"
-    for folder in (content.profile.projects, content.profile.incidents):
+    for folder in (build.profile.projects, build.profile.incidents):
         if folder and file.src_uri.startswith(folder) and file.name != "index":
             return f"{folder}index.md"
     return ""
 
 
-def keep_listed_out(written: Iterable[File], content: Content) -> None:
+def keep_listed_out(written: Iterable[File], build: Build) -> None:
     """Tell MkDocs that a page which another one lists, such as a project, needn't be in the navigation."""
     for file in written:
-        if find_listing(file, content):
+        if find_listing(file, build):
             file.inclusion = InclusionLevel.NOT_IN_NAV
 
 
@@ -47,30 +47,30 @@ def leave_out_empty(files: Files, config: MkDocsConfig, empty: Collection[str]) 
             file.inclusion = InclusionLevel.NOT_IN_NAV
 
 
-def arrange(nav: Navigation, files: Files, content: Content, empty: Collection[str] = ()) -> None:
+def arrange(nav: Navigation, files: Files, build: Build, empty: Collection[str] = ()) -> None:
     """Make listed pages children of their list, and fit the menu to the pages that this cluster has."""
     for file in files.documentation_pages():
-        listing = files.get_file_from_path(find_listing(file, content))
+        listing = files.get_file_from_path(find_listing(file, build))
         if file.page and listing and listing is not file and not file.page.parent:
             place_below(file.page, listing.page)
     for page in tuple(nav.pages):
         if page.file.src_uri in empty:
             _remove(nav, page)
-    applications = _find_page(files, f"{content.places.folder}{APPLICATIONS}")
-    environments = _find_page(files, f"{content.places.folder}{ENVIRONMENTS}")  # only exists if there are several
+    applications = _find_page(files, f"{build.places.folder}{APPLICATIONS}")
+    environments = _find_page(files, f"{build.places.folder}{ENVIRONMENTS}")  # only exists if there are several
     if applications and applications.parent and environments and environments not in nav.pages:
         environments.parent = applications.parent
         applications.parent.children.append(environments)
-    if applications and not content.site.look:  # in another theme, a page without a section has no side menu
+    if applications and not build.site.look:  # in another theme, a page without a section has no side menu
         for file in files.documentation_pages():
             if isinstance(file.page, GeneratedPage) and not file.page.parent and file.page not in nav.pages:
                 file.page.parent = applications.parent
 
 
-def add_section(nav: Navigation, files: Files, content: Content) -> None:
+def add_section(nav: Navigation, files: Files, build: Build) -> None:
     """End a menu that has no generated page with a section for them, whether `nav` or a plugin has made it."""
-    section = Section(name_section(content.site.language, (item.title or "" for item in nav.items)), [])
-    for file in map(files.get_file_from_path, list_pages_to_add(content, _list_targets(nav.items))):
+    section = Section(name_section(build.site.language, (item.title or "" for item in nav.items)), [])
+    for file in map(files.get_file_from_path, list_pages_to_add(build, _list_targets(nav.items))):
         if file and file.page and file.inclusion.is_included():
             file.page.parent = section
             section.children.append(file.page)
@@ -89,14 +89,14 @@ def _list_targets(items: Iterable[StructureItem]) -> Iterator[str]:
         yield from _list_targets(getattr(item, "children", None) or ())
 
 
-def tidy_section(nav: Navigation, content: Content) -> None:
+def tidy_section(nav: Navigation, build: Build) -> None:
     """In a menu that was made from the folders, replace a section for each of our pages by one for all."""
-    prefix = content.places.folder
+    prefix = build.places.folder
     folders = {page.file.src_uri: page.parent for page in nav.pages if page.parent and _heads_folder(page, prefix)}
     section = next((folder.parent for folder in folders.values()), None)
     if section is None:
         return
-    paths = [path for path in list_menu_pages(content.made, prefix) if path in folders] or list(folders)
+    paths = [path for path in list_menu_pages(build.made, prefix) if path in folders] or list(folders)
     section.children = [item for item in section.children if item not in folders.values()]
     for page in nav.pages:
         if is_listed_elsewhere(page.file.src_uri, prefix):  # literate-nav lists them all
@@ -106,7 +106,7 @@ def tidy_section(nav: Navigation, content: Content) -> None:
     section.children += [folders[path].children[0] for path in paths if folders[path].parent is section]
     if _is_named_after(section, PurePosixPath(prefix)):
         titles = (item.title or "" for item in nav.items if item is not section)
-        section.title = name_section(content.site.language, titles)
+        section.title = name_section(build.site.language, titles)
     link_pages(nav)
 
 

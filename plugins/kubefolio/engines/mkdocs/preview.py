@@ -27,7 +27,7 @@ from kubefolio.engines.mkdocs.other_plugins import find_encrypting
 from kubefolio.engines.mkdocs.preview_log import PreviewLog
 from kubefolio.engines.mkdocs.problems import warn_and_go_on
 from kubefolio.engines.mkdocs.saved_pages import Inputs, NeedsBuildError, is_complete, read_inputs, render_saved
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.scan import adds_private_text
 from kubefolio.privacy.decoding import list_files
 from kubefolio.support.files import read_if_there
@@ -57,15 +57,15 @@ class PreviewBuilder:
     def __init__(
         self,
         server: LiveReloadServer,
-        build: Callable[[], None],
-        content: Content,
+        rebuild: Callable[[], None],
+        build: Build,
         list_built: Callable[[], Sequence[Built]],
         preview_log: PreviewLog | None = None,
     ) -> None:
         """Take a server after its first build; `list_built` returns the last build of each language, main one first."""
         self._server = server
+        self._rebuild = rebuild
         self._build = build
-        self._content = content
         self._list_built = list_built
         self._log = preview_log or PreviewLog()
         self._site = Path(server.root)
@@ -73,7 +73,7 @@ class PreviewBuilder:
         self._last_good = Path(self._spare.name, "site")
         self._shown = self._read_inputs()
         """What the served site was made from."""
-        self._shows_pending_metrics = content.edition.has_pending_metrics
+        self._shows_pending_metrics = build.edition.has_pending_metrics
         self._told_reasons: set[str] = set()
         self._boxes = MistakeBoxes(server)
         self._boxes.take_build(self._log.list_records(), list_built())
@@ -98,7 +98,7 @@ class PreviewBuilder:
                 self._build_in_background()
 
     def _read_inputs(self) -> Inputs:
-        return read_inputs({*internals.list_watched(self._server), *self._content.watched.list_paths()})
+        return read_inputs({*internals.list_watched(self._server), *self._build.watched.list_paths()})
 
     def _wait_for_editor(self, inputs: Inputs) -> Inputs:
         """Return the files once a save in several steps is complete, or once they stop changing."""
@@ -152,16 +152,16 @@ class PreviewBuilder:
 
     def _scan(self, replaced: dict[Path, bytes]) -> None:
         """Raise NeedsBuildError if a save may have added private data to the pages of a public preview."""
-        content = self._content
-        if content.site.is_private:
+        build = self._build
+        if build.site.is_private:
             return
-        if not content.kept.has_recent_facts(content.settings):  # newer facts may have other private values
+        if not build.kept.has_recent_facts(build.settings):  # newer facts may have other private values
             raise NeedsBuildError("the data is due to be read again")
         for page, html in replaced.items():
             path = page.relative_to(self._site).as_posix()
-            if not adds_private_text(content.edition, html, page.read_bytes()):
+            if not adds_private_text(build.edition, html, page.read_bytes()):
                 continue
-            if not content.kept.has_facts_for(content.measured) or content.scan(self._site, (), only=[path]).total:
+            if not build.kept.has_facts_for(build.measured) or build.scan(self._site, (), only=[path]).total:
                 raise NeedsBuildError("the saved page may have private data")
 
     def _copy_site(self) -> None:
@@ -174,7 +174,7 @@ class PreviewBuilder:
             clean_directory(str(self._site))
         try:
             with self._log.rebuilding():
-                self._build()
+                self._rebuild()
         except (Exception, SystemExit) as error:  # noqa: BLE001  # MkDocs would hold back all requests from now on
             texts = list_messages(self._log.list_records(), logging.ERROR)
             if not (texts and isinstance(error, Abort)):
@@ -186,7 +186,7 @@ class PreviewBuilder:
             clean_directory(str(self._site))
             shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)
         else:
-            self._shows_pending_metrics = self._content.edition.has_pending_metrics
+            self._shows_pending_metrics = self._build.edition.has_pending_metrics
             self._boxes.take_build(self._log.list_records(), self._list_built())
 
     def _build_in_background(self) -> None:

@@ -10,17 +10,16 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from pathspec import GitIgnoreSpec
 
-from kubefolio.authoring.empty_pages import prune_nav
 from kubefolio.authoring.menus import prune_menu, prune_menu_files
 from kubefolio.authoring.written import spell_patterns
-from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.engines.empty_pages import prune_nav
 from kubefolio.engines.mkdocs.internals import run_after_all, run_first
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 
 
-def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:
+def exclude_unpublished(config: MkDocsConfig, build: Build) -> None:
     """Have MkDocs exclude the files that this build leaves out, and take them out of menus and redirects."""
-    left_out = content.left_out
+    left_out = build.left_out
     ours = GitIgnoreSpec.from_lines(spell_patterns(left_out.unpublished))
     config.exclude_docs = config.exclude_docs + ours if config.exclude_docs else ours
     config.nav = prune_nav(config.nav, left_out.unpublished | left_out.withheld)
@@ -28,17 +27,17 @@ def exclude_unpublished(config: MkDocsConfig, content: Content) -> None:
         return
     if redirects := config.plugins.get("redirects"):
         redirects.config["redirect_maps"] = prune_menu(redirects.config["redirect_maps"], left_out.withheld)
-    run_first(config, "files", lambda files, config: _remove_private(files, config, content))
+    run_first(config, "files", lambda files, config: _remove_private(files, config, build))
     run_after_all(config, "files", lambda files, **_: _remove_converted(files, left_out.unmentioned))
     run_first(config, "nav", lambda _nav, files, **_: _unlink_posts(files, left_out.withheld))
 
 
-def _remove_private(files: Files, config: MkDocsConfig, content: Content) -> None:
+def _remove_private(files: Files, config: MkDocsConfig, build: Build) -> None:
     """Remove the private files before any plugin sees them: some also use files that are excluded."""
-    withheld = content.left_out.withheld
+    withheld = build.left_out.withheld
     for file in filter(None, map(files.get_file_from_path, withheld)):
         files.remove(file)
-    for path, text in prune_menu_files(Path(config.docs_dir), read_config(content.config_file), withheld):
+    for path, text in prune_menu_files(Path(config.docs_dir), build.project.config, withheld):
         if menu := files.get_file_from_path(path):
             pruned = Path(tempfile.mkdtemp(prefix="kubefolio-"), Path(path).name)
             weakref.finalize(menu, shutil.rmtree, pruned.parent, ignore_errors=True)

@@ -5,27 +5,27 @@ from __future__ import annotations
 from typing import Any
 
 from kubefolio.engines.zensical.notes import NotesExtension
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.macros.variables import list_filters
 from kubefolio.rendering.markdown_extension import KubefolioExtension, folder_of
 
-_content = Content()
+_build = Build()
 """The site that's being built. Zensical calls from threads of its own, and with no arguments of ours."""
 
 
-def answer_from(content: Content) -> None:
-    """Answer Zensical's calls from this content."""
-    global _content  # noqa: PLW0603  # see above
-    _content = content
+def answer_from(build: Build) -> None:
+    """Answer Zensical's calls from this build."""
+    global _build  # noqa: PLW0603  # see above
+    _build = build
 
 
 def define_env(env: Any) -> None:  # noqa: ANN401  # Zensical's, once for each page
     """Define the macros of a page."""
-    env.variables.update(_content.list_variables(lambda: folder_of(env.page.path)))
-    env.filters.update(list_filters(_content.site.language) | env.filters)
-    env.macros.update(_content.list_macros(lambda: folder_of(env.page.path), lambda: env.page.path))
+    env.variables.update(_build.list_variables(lambda: folder_of(env.page.path)))
+    env.filters.update(list_filters(_build.site.language) | env.filters)
+    env.macros.update(_build.list_macros(lambda: folder_of(env.page.path), lambda: env.page.path))
 
 
 def makeExtension() -> KubefolioExtension:  # noqa: N802  # Markdown's name
     """Return the Markdown extension for claims and measures."""
-    return NotesExtension(_content.prose)
+    return NotesExtension(_build.prose)

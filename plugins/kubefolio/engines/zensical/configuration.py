@@ -14,9 +14,9 @@ import msgspec
 from kubefolio.authoring.written import spell_patterns
 from kubefolio.config.mkdocs_yml import PLUGIN
 from kubefolio.engines.zensical.extensions import prepare_extensions, prepare_plugins
-from kubefolio.engines.zensical.project import Project, dump_yaml, write_if_changed
 from kubefolio.engines.zensical.workspace import link_other_files, name_docs
-from kubefolio.pipeline.content import Content
+from kubefolio.engines.zensical.writing import LanguageSite, dump_yaml, write_if_changed
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.look import SCRIPT, STYLESHEET, list_versions
 from kubefolio.support.files import package_path
 from kubefolio.support.language import name_of, tr, use_language
@@ -29,44 +29,44 @@ HEAD = """{%- from "kubefolio/zensical.html" import kubefolio, _ with context -%
 {%- set kubefolio_origin, kubefolio_page = kubefolio.origin, page.url -%}"""
 
 
-def write_configuration(project: Project, folder: Path, main_url: str) -> None:
+def write_configuration(language: LanguageSite, folder: Path, main_url: str) -> None:
     """Write `mkdocs.yml` and the theme into a folder; `main_url` is the site's address in its main language."""
-    own = project.config
-    unpublished = project.content.left_out.unpublished
-    theme = {**project.theme, "custom_dir": "theme"}
+    own = language.config
+    unpublished = language.build.left_out.unpublished
+    theme = {**language.theme, "custom_dir": "theme"}
     extra = dict(own.get("extra") or {})
-    if not project.content.is_guest:
+    if not language.build.is_guest:
         extra.setdefault("scope", "/")
     config = {
         **own,
-        "nav": project.nav or None,
-        "site_url": project.url or None,
+        "nav": language.nav or None,
+        "site_url": language.url or None,
         "strict": False,  # the pipeline's rules decide
         "watch": [],
         "exclude_docs": "\n".join((str(own.get("exclude_docs") or ""), *spell_patterns(unpublished))),
         "docs_dir": name_docs(own),
         "site_dir": "site",
-        "markdown_extensions": prepare_extensions(project, folder),
-        "plugins": prepare_plugins(project, folder),
+        "markdown_extensions": prepare_extensions(language, folder),
+        "plugins": prepare_plugins(language, folder),
         "theme": theme,
         "extra": extra,
     }
-    if len(project.codes) > 1:
-        extra["alternate"] = _link_languages(project.codes, main_url)
-    if project.content.site.look:
-        extra[PLUGIN] = _list_template_data(project.content, main_url)
+    if len(language.codes) > 1:
+        extra["alternate"] = _link_languages(language.codes, main_url)
+    if language.build.site.look:
+        extra[PLUGIN] = _list_template_data(language.build, main_url)
         theme["icon"] = {"logo": "kubefolio/mark", **(theme.get("icon") or {})}
         theme.setdefault("favicon", "assets/images/favicon.svg")
     else:
-        prefix = project.content.places.folder
-        urls = {path: f"{path}{version}" for path, version in list_versions(project.content.made).items()}
+        prefix = language.build.places.folder
+        urls = {path: f"{path}{version}" for path, version in list_versions(language.build.made).items()}
         config["extra_css"] = [urls[f"{prefix}{STYLESHEET}"], *(own.get("extra_css") or ())]
         config["extra_javascript"] = [*(own.get("extra_javascript") or ()), urls[f"{prefix}{SCRIPT}"]]
         if (folder / name_docs(own) / prefix / FOR_THEME).exists():
             config["extra_javascript"].append(f"{prefix}{FOR_THEME}")
-    _write_theme(project, folder / "theme")
+    _write_theme(language, folder / "theme")
     write_if_changed(folder / "mkdocs.yml", dump_yaml(config))
-    link_other_files(project.folder, folder)
+    link_other_files(language.folder, folder)
 
 
 def _link_languages(codes: tuple[str, ...], main_url: str) -> list[dict[str, str]]:
@@ -78,14 +78,14 @@ def _link_languages(codes: tuple[str, ...], main_url: str) -> list[dict[str, str
     return links
 
 
-def _list_template_data(content: Content, main_url: str) -> dict[str, Any]:
+def _list_template_data(build: Build, main_url: str) -> dict[str, Any]:
     """Return what our templates would ask Python for."""
     address = urlsplit(main_url)
     their_theme = _find_their_theme()
     worker = next(their_theme.glob("assets/javascripts/workers/search.*.js"))
     words = {}
-    with use_language(content.site.language):
-        data = msgspec.to_builtins(content.list_data())
+    with use_language(build.site.language):
+        data = msgspec.to_builtins(build.list_data())
         for template in THEME.rglob("*.html"):
             for _, text in WORDS.findall(template.read_text("utf-8")):
                 words[text] = tr(text)
@@ -98,17 +98,17 @@ def _list_template_data(content: Content, main_url: str) -> dict[str, Any]:
     }
 
 
-def _write_theme(project: Project, folder: Path) -> None:
+def _write_theme(language: LanguageSite, folder: Path) -> None:
     """Write our templates, and the owner's over them."""
-    if project.content.site.look:
+    if language.build.site.look:
         shutil.copytree(THEME, folder, ignore=shutil.ignore_patterns("sitemap.xml"), dirs_exist_ok=True)
         base = HEAD + (THEME / "base.html").read_text("utf-8")
     else:
         menu = (THEME / "kubefolio/zensical-menu.html").read_text("utf-8")
         base = menu + (_find_their_theme() / "base.html").read_text("utf-8")
-    write_if_changed(folder / "base.html", project.content.mark(base))
-    if own := project.theme.get("custom_dir"):
-        shutil.copytree(project.folder / str(own), folder, dirs_exist_ok=True)
+    write_if_changed(folder / "base.html", language.build.mark(base))
+    if own := language.theme.get("custom_dir"):
+        shutil.copytree(language.folder / str(own), folder, dirs_exist_ok=True)
 
 
 def _find_their_theme() -> Path:

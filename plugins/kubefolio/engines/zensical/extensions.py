@@ -13,8 +13,8 @@ from kubefolio.config.mkdocs_yml import GUARD, PLUGIN
 from kubefolio.config.python_tags import PythonName
 from kubefolio.engines.zensical import callbacks
 from kubefolio.engines.zensical.menu import list_menu_plugins
-from kubefolio.engines.zensical.project import Project
 from kubefolio.engines.zensical.workspace import GIT_PLUGINS, INCLUDES
+from kubefolio.engines.zensical.writing import LanguageSite
 from kubefolio.pipeline.inputs import WatchedFiles, list_macro_files
 from kubefolio.rendering.macros.anchors import Anchors
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
@@ -28,30 +28,30 @@ Entry = dict[str, dict[str, Any]]
 """The name of a plugin or an extension, with its options."""
 
 
-def prepare_plugins(project: Project, folder: Path) -> list[Entry]:
+def prepare_plugins(language: LanguageSite, folder: Path) -> list[Entry]:
     """Return the owner's plugins without ours, and with our macros and menu."""
     plugins = []
-    for name, options in _walk(project.config.get("plugins")):
+    for name, options in _walk(language.config.get("plugins")):
         if name == "macros":
-            options.update(_prepare_macros(options, project, folder))
+            options.update(_prepare_macros(options, language, folder))
         if name == "redirects":
-            options["redirect_maps"] = prune_menu(options.get("redirect_maps") or {}, project.content.left_out.withheld)
+            options["redirect_maps"] = prune_menu(options.get("redirect_maps") or {}, language.build.left_out.withheld)
         if name in GIT_PLUGINS:
-            generated = [file.path for file in project.content.made if file.path.endswith(".md")]
+            generated = [file.path for file in language.build.made if file.path.endswith(".md")]
             options["exclude"] = [*options.get("exclude", ()), *generated]
         if not name.startswith(PLUGIN):
             plugins.append({name: options})
-    return [*plugins, *list_menu_plugins(project)]
+    return [*plugins, *list_menu_plugins(language)]
 
 
-def prepare_extensions(project: Project, folder: Path) -> list[Entry]:
+def prepare_extensions(language: LanguageSite, folder: Path) -> list[Entry]:
     """Return the owner's Markdown extensions, or else Zensical's defaults, and ours."""
     defaults = importlib.import_module("zensical.config").DEFAULT_MARKDOWN_EXTENSIONS
     extensions = []
-    listed = project.config.get("markdown_extensions", defaults)
+    listed = language.config.get("markdown_extensions", defaults)
     for name, options in _walk(defaults if list(listed or ()) == [GUARD] else listed):
         if name == _MACROS:
-            options.update(_prepare_macros(options, project, folder))
+            options.update(_prepare_macros(options, language, folder))
         extensions.append({name: {key: _name_function(value) for key, value in options.items()}})
     return [*extensions, {callbacks.__name__: {}}]
 
@@ -73,31 +73,31 @@ def _name_function(value: Any) -> Any:  # noqa: ANN401  # any option
     return PythonName(f"{value.__module__}.{value.__name__}") if callable(value) else value
 
 
-def _prepare_macros(options: Mapping[str, Any], project: Project, folder: Path) -> dict[str, Any]:
+def _prepare_macros(options: Mapping[str, Any], language: LanguageSite, folder: Path) -> dict[str, Any]:
     """Copy the files of the owner's macros, which must be inside the project; return the options that we change."""
     own_includes = options.get("include_dir")
     # A copy that never changes, since Zensical restarts when it does.
-    includes = project.folder / own_includes if own_includes else project.docs
+    includes = language.folder / own_includes if own_includes else language.docs
     shutil.copytree(includes, folder / INCLUDES, dirs_exist_ok=True)
     for path in list_macro_files(options):
-        _copy(project.folder / path, folder / path, folder)
+        _copy(language.folder / path, folder / path, folder)
     modules = [*options.get("modules", ()), callbacks.__name__]
     ours = (FactsExtension.identifier, Anchors.identifier, PastedCode.identifier)
     extensions = [*options.get("j2_extensions", ()), *ours]
     return {"modules": modules, "j2_extensions": extensions, "include_dir": INCLUDES, "on_error_fail": False}
 
 
-def watch_macros(project: Project) -> WatchedFiles:
+def watch_macros(language: LanguageSite) -> WatchedFiles:
     """Watch the files of the owner's macros, of which Zensical only has copies."""
     watched = WatchedFiles()
-    for name, options in (*_walk(project.config.get("plugins")), *_walk(project.config.get("markdown_extensions"))):
+    for name, options in (*_walk(language.config.get("plugins")), *_walk(language.config.get("markdown_extensions"))):
         if name in ("macros", _MACROS):
-            watched.add_macros(project.folder, project.docs, options)
+            watched.add_macros(language.folder, language.docs, options)
     return watched
 
 
-def _copy(source: Path, target: Path, project: Path) -> None:
-    if target.exists() or not target.resolve().is_relative_to(project):
+def _copy(source: Path, target: Path, workspace: Path) -> None:
+    if target.exists() or not target.resolve().is_relative_to(workspace):
         return
     if source.is_dir():
         shutil.copytree(source, target)

@@ -10,7 +10,7 @@ from markdown.postprocessors import Postprocessor
 
 from kubefolio.authoring.notes import name_note
 from kubefolio.engines.zensical.source import Source
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.markdown_extension import KubefolioExtension, find_page, folder_of
 from kubefolio.rendering.own_words import SLOT, lower_headings, move_links, render_own_words
 from kubefolio.support.language import use_language
@@ -18,13 +18,13 @@ from kubefolio.support.language import use_language
 _KEY = "own_words"
 
 
-def keep_pages_of_notes(content: Content) -> None:
+def keep_pages_of_notes(build: Build) -> None:
     """Let the notes on applications be pages too, as they always were here, unless that gives an alias away."""
-    notes = content.links.notes
-    made = {file.path for file in content.made}
+    notes = build.links.notes
+    made = {file.path for file in build.made}
     for path in tuple(notes.paths):
         has_free_address = f"{path.removesuffix('.md')}/index.md" not in made
-        if has_free_address and content.links.names.is_public(name_note(path)):
+        if has_free_address and build.links.names.is_public(name_note(path)):
             notes.paths.remove(path)
 
 

@@ -15,11 +15,12 @@ from typing import IO
 
 from kubefolio.authoring.macro_mistakes import describe_macro_mistake
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
+from kubefolio.config.project import Project
 from kubefolio.engines.zensical.command import COLOUR, MACRO
 from kubefolio.engines.zensical.language import Language
 from kubefolio.engines.zensical.output import WARNING, divert_output, list_broken_links
-from kubefolio.engines.zensical.project import dump_yaml
 from kubefolio.engines.zensical.workspace import name_docs
+from kubefolio.engines.zensical.writing import dump_yaml
 from kubefolio.pipeline.rules import fold_alike
 from kubefolio.rendering.markdown_extension import Prose
 from kubefolio.support.problems import Problem
@@ -36,13 +37,13 @@ _IDLE_CPU_S = 0.02
 class MistakeLog(logging.Handler):
     """Passes on the mistakes that come to light while pages are rendered, in the words of a build."""
 
-    def __init__(self, config_file: Path, docs: Path, printed: IO[str], on_log: Callable[[int, str], None]) -> None:
-        """Take the owner's configuration, the project's pages, Zensical's output, and a function for each mistake."""
+    def __init__(self, project: Project, docs: Path, printed: IO[str], on_log: Callable[[int, str], None]) -> None:
+        """Take the owner's site, the workspace's pages, Zensical's output, and a function for each mistake."""
         super().__init__(logging.WARNING)
         self._docs = docs
         self._printed = printed
         self._unread = ""
-        self._config_file = config_file
+        self._project = project
         self._on_log = on_log
         self._prose: Prose | None = None
         self._told: set[str] = set()
@@ -53,7 +54,7 @@ class MistakeLog(logging.Handler):
         """Keep a line of Zensical's log for `tell`, which runs in the thread of the command."""
         text = record.getMessage()
         if macro := MACRO.match(text):
-            self._waiting.append((logging.ERROR, describe_macro_mistake(self._config_file, macro[1], macro[2]).text))
+            self._waiting.append((logging.ERROR, describe_macro_mistake(self._project, macro[1], macro[2]).text))
         else:
             self._waiting.append((record.levelno, text))
 
@@ -104,7 +105,7 @@ def _select_placed(problems: Iterable[Problem]) -> list[Problem]:
 
 
 @contextmanager
-def log_mistakes(config_file: Path, docs: Path, on_log: Callable[[int, str], None]) -> Iterator[MistakeLog]:
+def log_mistakes(project: Project, docs: Path, on_log: Callable[[int, str], None]) -> Iterator[MistakeLog]:
     """Yield a log in place of Zensical's output, which says "No issues found" of a page that we wouldn't build."""
     with ExitStack() as stack:
         for descriptor, redirect in ((1, redirect_stdout), (2, redirect_stderr)):  # ours still go to the terminal
@@ -113,26 +114,26 @@ def log_mistakes(config_file: Path, docs: Path, on_log: Callable[[int, str], Non
         written = stack.enter_context(output.open("w", encoding="utf-8"))
         stack.enter_context(divert_output(written))
         printed = stack.enter_context(output.open(encoding="utf-8", errors="replace"))
-        log = MistakeLog(config_file, docs, printed, on_log)
+        log = MistakeLog(project, docs, printed, on_log)
         logging.getLogger("zensical").addHandler(log)
         stack.callback(logging.getLogger("zensical").removeHandler, log)
         yield log
 
 
-def remove_gone(project: Path, before: Language, now: Language) -> None:
+def remove_gone(workspace: Path, before: Language, now: Language) -> None:
     """Remove the pages that are gone. Zensical stops for good if one vanishes before it has read it."""
     gone = _list_paths(before) - _list_paths(now)
-    private = now.content.left_out.unpublished & now.content.left_out.withheld  # pages, with their attachments
-    gone |= private - before.content.left_out.withheld
+    private = now.build.left_out.unpublished & now.build.left_out.withheld  # pages, with their attachments
+    gone |= private - before.build.left_out.withheld
     if gone:
         wait_until_idle()
     for path in gone:
-        (project / name_docs(now.config) / path).unlink(missing_ok=True)
+        (workspace / name_docs(now.config) / path).unlink(missing_ok=True)
 
 
-def wait_for_home_page(project: Path) -> None:
+def wait_for_home_page(workspace: Path) -> None:
     """Wait until Zensical serves the home page, or has finished a site that has none."""
-    wait_until_idle((project / "site/index.html").exists)
+    wait_until_idle((workspace / "site/index.html").exists)
 
 
 def wait_until_idle(is_enough: Callable[[], bool] = bool) -> None:
@@ -151,7 +152,7 @@ def choose_stamp(before: Language, now: Language) -> str:
     It must be written with each page. If it came later, Zensical could first put the old text into the new site, and
     a browser that is loading that would miss the next change.
     """
-    if (before.content.prose.verdicts, before.content.site) == (now.content.prose.verdicts, now.content.site):
+    if (before.build.prose.verdicts, before.build.site) == (now.build.prose.verdicts, now.build.site):
         return ""
     return f"\n\n<!-- {time.time_ns()} -->\n"
 
@@ -160,8 +161,8 @@ def describe_configuration(language: Language) -> object:
     """Return what Zensical only gets at its start. It would restart at a change, and may then fail to get its port."""
     plugins = list_plugins(language.config) | {PLUGIN: None}
     config = dump_yaml(language.config | {"plugins": plugins})
-    return config, language.nav, language.content.site.look, language.content.list_data()
+    return config, language.nav, language.build.site.look, language.build.list_data()
 
 
 def _list_paths(language: Language) -> set[str]:
-    return {*language.written, *(file.path for file in language.content.made)}
+    return {*language.written, *(file.path for file in language.build.made)}

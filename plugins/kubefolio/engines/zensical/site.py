@@ -16,6 +16,7 @@ from urllib.parse import quote
 
 from kubefolio.collect.policy import STRICT, Policy
 from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.config.project import Project, load_project
 from kubefolio.engines.copies import BuiltPage, name_encrypting, wants_copies, write_copies
 from kubefolio.engines.enter_key import EnterKey
 from kubefolio.engines.translations import link_translations
@@ -31,8 +32,8 @@ from kubefolio.engines.zensical.preview import (
     wait_for_home_page,
     wait_until_idle,
 )
-from kubefolio.engines.zensical.workspace import name_docs, new_project
-from kubefolio.pipeline.content import Content
+from kubefolio.engines.zensical.workspace import name_docs, new_workspace
+from kubefolio.pipeline.build import Build
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.support.errors import KubefolioError, PublishError
 from kubefolio.support.problems import Problem, Severity
@@ -42,28 +43,28 @@ OnLog = Callable[[int, str], None]
 _POLL_S = 0.5
 
 
-def build_site(file: Path, site: Path, content: Content | None = None) -> tuple[str, ...]:
-    """Build a site and scan it for private data; return the warnings. It's strict, unless `content` says otherwise.
+def build_site(project: Project, site: Path, build: Build | None = None) -> tuple[str, ...]:
+    """Build a site and scan it for private data; return the warnings. It's strict, unless `build` says otherwise.
 
     Raises:
         KubefolioError: it can't be published; one line for each reason.
     """
-    content = content or Content(STRICT)
-    with new_project(file) as project:
-        languages = _write_all(file, project, content)
-        command.build(content, project)
+    build = build or Build(STRICT)
+    with new_workspace(project) as workspace:
+        languages = _write_all(project, workspace, build)
+        command.build(build, workspace)
         if len(languages) > 1:
             addresses = {
                 language.prefix: {path: page.url for path, page in language.written.items()} for language in languages
             }
-            link_translations(project / "site", languages[0].url, addresses)
+            link_translations(workspace / "site", languages[0].url, addresses)
         for language in languages:
-            site_folder = project / "site" / language.prefix
-            write_copies(site_folder, _choose_copied(language, site_folder), language.content)
-        content.check_site(project / "site", _list_expected(languages))
-        shutil.copytree(project / "site", site, dirs_exist_ok=True)
-    content.end()
-    return tuple(warning.text for warning in content.log.list_warnings())
+            site_folder = workspace / "site" / language.prefix
+            write_copies(site_folder, _choose_copied(language, site_folder), language.build)
+        build.check_site(workspace / "site", _list_expected(languages))
+        shutil.copytree(workspace / "site", site, dirs_exist_ok=True)
+    build.end()
+    return tuple(warning.text for warning in build.log.list_warnings())
 
 
 def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket | None = None) -> None:
@@ -74,41 +75,45 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
         if problem not in known:
             on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
 
-    content = Content(Policy(is_serving=True, polls_metrics=True))
-    content.log.on_problem = log_problem
+    build = Build(Policy(is_serving=True, polls_metrics=True))
+    build.log.on_problem = log_problem
+    project = load_project(file)
     key = EnterKey()
-    key.read(content.watched)
-    with new_project(file) as project, closing(content.kept):
-        shown = _write_all(file, project, content)[0]
-        content.check_pages()
+    key.read(build.watched)
+    with new_workspace(project) as workspace, closing(build.kept):
+        shown = _write_all(project, workspace, build)[0]
+        build.check_pages()
         times = _read_times(file.parent, shown.docs)
         macros = watch_macros(shown)
         has_unshown_metrics = False
-        server = Thread(target=command.run, args=(content, project, "serve", "--dev-addr", address), daemon=True)
+        server = Thread(target=command.run, args=(build, workspace, "serve", "--dev-addr", address), daemon=True)
         if listener:
             listener.close()  # Zensical can't take over a socket
-        with suppress(KeyboardInterrupt), log_mistakes(file, project / name_docs(shown.config), on_log) as mistakes:
+        with (
+            suppress(KeyboardInterrupt),
+            log_mistakes(project, workspace / name_docs(shown.config), on_log) as mistakes,
+        ):
             server.start()
-            wait_for_home_page(project)
+            wait_for_home_page(workspace)
             if server.is_alive():
                 on_log(logging.INFO, f"Serving on http://{address}/")
             while server.is_alive():
                 time.sleep(_POLL_S)
-                mistakes.tell(shown.content.prose, with_anchors=not shown.content.edition.has_pending_metrics)
+                mistakes.tell(shown.build.prose, with_anchors=not shown.build.edition.has_pending_metrics)
                 if macros.have_changed():
                     on_log(logging.WARNING, "Zensical keeps the macros' old files. To update them, serve again")
                 before = times
                 times = _read_times(file.parent, shown.docs)
-                has_metrics = content.kept.poll_metrics()
-                was_saved = content.watched.have_changed() or times != before
+                has_metrics = build.kept.poll_metrics()
+                was_saved = build.watched.have_changed() or times != before
                 if was_saved or has_metrics:
-                    known = () if was_saved else shown.content.log.reported  # metrics repeat no warning
+                    known = () if was_saved else shown.build.log.reported  # metrics repeat no warning
                     if key.was_pressed():
-                        shown.content.kept.expire()
+                        shown.build.kept.expire()
                     has_unshown_metrics |= has_metrics
                     if has_unshown_metrics:  # a browser that is still loading a page would miss the next change
-                        mistakes.finish_without_metrics(shown.content.prose)
-                    written = _write_again(file, project, shown, on_log, with_translations=has_unshown_metrics)
+                        mistakes.finish_without_metrics(shown.build.prose)
+                    written = _write_again(file, workspace, shown, on_log, with_translations=has_unshown_metrics)
                     if has_unshown_metrics:  # links to their anchors are broken until every page has them
                         wait_until_idle()
                     has_unshown_metrics &= written is shown  # a mistake has kept them from the pages
@@ -116,24 +121,25 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
             raise PublishError("Zensical has stopped")
         key.close()
         command.silence()
-        command.end_threads_at_exit(project, 0)
+        command.end_threads_at_exit(workspace, 0)
 
 
-def _write_again(file: Path, project: Path, shown: Language, on_log: OnLog, *, with_translations: bool) -> Language:
+def _write_again(file: Path, workspace: Path, shown: Language, on_log: OnLog, *, with_translations: bool) -> Language:
     """Write the pages again, and return their site; after a mistake, the one that's still shown."""
-    content = copy.copy(shown.content)  # Zensical may be rendering from it
+    build = copy.copy(shown.build)  # Zensical may be rendering from it
     try:
-        language = Language(file, content=content)
+        project = load_project(file)
+        language = Language(project, build=build)
         if with_translations and language.codes[1:]:
             wait_until_idle()  # it can't render two projects at once
             try:
-                _build_translations(file, project, language)
+                _build_translations(project, workspace, language)
             finally:
-                command.return_to(shown.content, project)
-        answer_from(content)
-        remove_gone(project, shown, language)  # first: it also stops if two pages have one address
-        language.write(project, stamp=choose_stamp(shown, language))
-        content.check_pages()
+                command.return_to(shown.build, workspace)
+        answer_from(build)
+        remove_gone(workspace, shown, language)  # first: it also stops if two pages have one address
+        language.write(workspace, stamp=choose_stamp(shown, language))
+        build.check_pages()
     except KubefolioError as error:
         on_log(logging.ERROR, str(error))
         return shown
@@ -152,30 +158,32 @@ def _read_times(folder: Path, docs: Path) -> dict[Path, float]:
     return times
 
 
-def _write_all(file: Path, project: Path, content: Content) -> tuple[Language, ...]:
-    """Write the project, and build the site in each other language as a folder of it."""
-    main = Language(file, content=content)
-    translations = _build_translations(file, project, main)
-    main.write(project, is_new=True)
+def _write_all(project: Project, workspace: Path, build: Build) -> tuple[Language, ...]:
+    """Write the workspace, and build the site in each other language as a folder of it."""
+    main = Language(project, build=build)
+    translations = _build_translations(project, workspace, main)
+    main.write(workspace, is_new=True)
     return (main, *translations)
 
 
-def _build_translations(file: Path, project: Path, main: Language) -> list[Language]:
-    translations = [Language(file.with_name(f"mkdocs.{code}.yml"), main, main) for code in main.codes[1:]]
+def _build_translations(project: Project, workspace: Path, main: Language) -> list[Language]:
+    """Build the site in each other language, into a folder of the main site's pages."""
+    files = [project.folder / f"mkdocs.{code}.yml" for code in main.codes[1:]]
+    translations = [Language(load_project(file), main) for file in files]
     for translation in translations:
-        with new_project(file) as folder:
+        with new_workspace(project) as folder:
             translation.write(folder, is_new=True)
-            command.build(translation.content, folder)
-            shutil.copytree(folder / "site", project / name_docs(main.config) / translation.code, dirs_exist_ok=True)
+            command.build(translation.build, folder)
+            shutil.copytree(folder / "site", workspace / name_docs(main.config) / translation.code, dirs_exist_ok=True)
     return translations
 
 
 def _choose_copied(language: Language, site: Path) -> list[BuiltPage]:
     """Return the pages of a language that get a Markdown copy: those that Zensical has made of Markdown."""
     hooks = map(str, language.config.get("hooks") or ())
-    if not wants_copies(language.content) or name_encrypting((*list_plugins(language.config), *hooks)):
+    if not wants_copies(language.build) or name_encrypting((*list_plugins(language.config), *hooks)):
         return []
-    generated = {file.path.removesuffix(".md") + ".html" for file in language.content.made}
+    generated = {file.path.removesuffix(".md") + ".html" for file in language.build.made}
     translations = tuple(f"{code}/" for code in language.codes[1:])
     pages = []
     for path in list_pages(site):
@@ -189,5 +197,5 @@ def _list_expected(languages: Sequence[Language]) -> list[str]:
     """Return the generated files that the built site must have."""
     paths = []
     for language in languages:
-        paths += [language.prefix + re.sub(r"\.md$", ".html", file.path) for file in language.content.made]
+        paths += [language.prefix + re.sub(r"\.md$", ".html", file.path) for file in language.build.made]
     return paths

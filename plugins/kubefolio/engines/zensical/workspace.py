@@ -9,7 +9,8 @@ from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from kubefolio.config.mkdocs_yml import list_plugins, read_config
+from kubefolio.config.mkdocs_yml import list_plugins
+from kubefolio.config.project import Project
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 
 GIT_PLUGINS = ("git-revision-date-localized", "git-authors")
@@ -22,18 +23,18 @@ _INSTALLED = ("venv", "node_modules")
 
 
 @contextmanager
-def new_project(config_file: Path) -> Iterator[Path]:
-    """Yield an empty project. If plugins need the history, it's at the site's place in a tree of its repository."""
-    own = config_file.parent.resolve()
+def new_workspace(project: Project) -> Iterator[Path]:
+    """Yield an empty folder. If plugins need the history, it's at the site's place in a tree of its repository."""
+    own = project.folder.resolve()
     top = next((folder for folder in (own, *own.parents) if (folder / ".git").exists()), None)
-    needs_history = any(name in GIT_PLUGINS for name in list_plugins(read_config(config_file)))
+    needs_history = any(name in GIT_PLUGINS for name in list_plugins(project.config))
     with TemporaryDirectory(prefix="kubefolio-", ignore_cleanup_errors=True) as name:  # Zensical may still write
-        project = Path(name).resolve()
+        workspace = Path(name).resolve()
         if top and needs_history:
-            (project / ".git").write_text(f"gitdir: {_find_git_folder(top)}\n", "utf-8")
-            project /= own.relative_to(top)
-            project.mkdir(parents=True, exist_ok=True)
-        yield project
+            (workspace / ".git").write_text(f"gitdir: {_find_git_folder(top)}\n", "utf-8")
+            workspace /= own.relative_to(top)
+            workspace.mkdir(parents=True, exist_ok=True)
+        yield workspace
 
 
 def _find_git_folder(top: Path) -> Path:
@@ -50,12 +51,12 @@ def name_docs(config: Mapping[str, Any]) -> str:
     return str(path) if is_inside and path.parts[0] not in _OURS else "docs"
 
 
-def link_other_files(own: Path, project: Path) -> None:
+def link_other_files(own: Path, workspace: Path) -> None:
     """Let plugins find the owner's files beside the pages, such as a README or a table that a page includes."""
     for path in own.resolve().glob("[!.]*"):
         if path.name not in _OURS:
             with suppress(OSError):  # it's there already, or can't be read
-                _link_or_copy(path, project / path.name)
+                _link_or_copy(path, workspace / path.name)
 
 
 def _link_or_copy(source: Path, target: Path) -> None:

@@ -22,7 +22,7 @@ from kubefolio.config.mkdocs_yml import (
     read_config_file,
     read_language,
 )
-from kubefolio.pipeline.menu import name_section
+from kubefolio.engines.menu import name_section
 from kubefolio.rendering.components.links import ENVIRONMENTS
 from kubefolio.rendering.pages import MENU
 from kubefolio.support import bounded_yaml

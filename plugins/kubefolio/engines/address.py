@@ -3,7 +3,7 @@
 import os
 
 from kubefolio.authoring.published_url import is_loopback
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.support.problems import Problem, Severity
 
 _UNKNOWN = (
@@ -12,14 +12,14 @@ _UNKNOWN = (
 )
 
 
-def choose_address(content: Content, site_url: str) -> str:
+def choose_address(build: Build, site_url: str) -> str:
     """Return `site_url`, or nothing if it would send visitors to their own computer.
 
     The demo is for this computer, and so is a build whose SITE_URL asks for it.
     """
     is_asked_for = is_loopback(os.environ.get("SITE_URL", ""))
-    is_for_this_computer = content.policy.is_serving or content.site.is_private or content.edition.facts.example
+    is_for_this_computer = build.policy.is_serving or build.site.is_private or build.edition.facts.example
     if is_asked_for or is_for_this_computer or not is_loopback(site_url):
         return site_url
-    content.report([Problem(Severity.ADVICE, _UNKNOWN)])
+    build.report([Problem(Severity.ADVICE, _UNKNOWN)])
     return ""

@@ -10,13 +10,13 @@ import yaml
 
 from kubefolio.config.python_tags import TagDumper
 from kubefolio.engines.zensical.source import Source
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 
 
-class Project(Protocol):
+class LanguageSite(Protocol):
     """The site in one language."""
 
-    content: Content
+    build: Build
     config: dict[str, Any]
     """The owner's `mkdocs.yml`."""
     theme: dict[str, Any]
@@ -46,9 +46,9 @@ def dump_yaml(data: dict[str, Any], *, flow: bool = False) -> str:
     )
 
 
-def write_if_changed(file: Path, content: str | bytes) -> None:
+def write_if_changed(file: Path, text: str | bytes) -> None:
     """Write a file only if its content changes, so that serving rebuilds less."""
-    data = content.encode() if isinstance(content, str) else content
+    data = text.encode() if isinstance(text, str) else text
     if not file.exists() or file.read_bytes() != data:
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_bytes(data)

@@ -8,7 +8,7 @@ from typing import Any
 from kubefolio.authoring.menus import prune_menu
 from kubefolio.authoring.stories import POSTS, SiteFile
 from kubefolio.authoring.written import split_front
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.pages.base import Document
 from kubefolio.rendering.portfolio.written import is_blank
 
@@ -17,22 +17,22 @@ EMPTY_META = {"is_empty": True, "search": {"exclude": True}}
 """Front matter that keeps a page out of the sitemap and the search."""
 
 
-def find_empty_pages(content: Content, written: Sequence[SiteFile]) -> frozenset[str]:
+def find_empty_pages(build: Build, written: Sequence[SiteFile]) -> frozenset[str]:
     """Return the paths of generated pages without data, of a blank CV, and of lists without entries.
 
     The owner's own preview leads to the blank CV and to drafts of posts, since they're left to write.
     """
-    documents = (file for file in content.made if isinstance(file, Document))
+    documents = (file for file in build.made if isinstance(file, Document))
     empty = {document.path for document in documents if "menu" in str(document.meta.get("hide"))}
-    if content.is_guest:  # the owner's own pages aren't ours to judge
+    if build.is_guest:  # the owner's own pages aren't ours to judge
         return frozenset(empty)
-    profile = content.profile
-    blocks = {} if content.shows_todos else {profile.cv: ""}
-    if not content.portfolio.projects:
+    profile = build.profile
+    blocks = {} if build.shows_todos else {profile.cv: ""}
+    if not build.portfolio.projects:
         blocks[f"{profile.projects}index.md"] = "projects"
-    if not content.portfolio.incidents:
+    if not build.portfolio.incidents:
         blocks[f"{profile.incidents}index.md"] = "incidents"
-    if not any(_is_post(page, counts_drafts=content.shows_todos) for page in written):
+    if not any(_is_post(page, counts_drafts=build.shows_todos) for page in written):
         blocks[f"{_BLOG}index.md"] = ""
     for page in written:
         if page.src_uri in blocks and is_blank(split_front(page.content_string)[1], blocks[page.src_uri]):

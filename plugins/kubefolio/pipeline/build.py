@@ -1,13 +1,12 @@
-"""Run the steps of a build in order, for any engine. Engines, hooks and other plugins read the results here.
+"""Take the steps of a build in order, for any engine. An engine is MkDocs or Zensical.
 
-An engine is MkDocs or Zensical. The steps themselves are in the modules beside this one.
+`pipeline/__init__.py` lists the steps, which are in the modules beside this one.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +15,7 @@ from kubefolio.authoring.cross_links import CrossLinks
 from kubefolio.authoring.notes import Moved
 from kubefolio.authoring.published_url import find_published_url
 from kubefolio.authoring.reference_blocks import ReferenceBlocks
+from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import FindFile, OwnPages, SiteFile
 from kubefolio.authoring.unpublished.left_out import LeftOut, choose_files, find_memory, leave_out_todos, show_todos
 from kubefolio.authoring.unpublished.public_files import PublicFiles
@@ -23,18 +23,15 @@ from kubefolio.authoring.unpublished.stale_pages import judge_private_pages
 from kubefolio.claims import NO_CLAIMS
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.policy import DEFAULT, Policy
-from kubefolio.collect.read import read_site
-from kubefolio.collect.reading.track_record import wants_track_record
-from kubefolio.config.load import load_settings
-from kubefolio.config.mkdocs_yml import read_config, read_language
+from kubefolio.collect.reading.late_metrics import LateMetrics
+from kubefolio.config.mkdocs_yml import read_language
+from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
-from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.problems import sum_up
-from kubefolio.measures import Catalogue
 from kubefolio.pipeline import placement, rules, scan, steps
-from kubefolio.pipeline.inputs import KeptResults, SiteFacts, WatchedFiles
+from kubefolio.pipeline.inputs import KeptResults, WatchedFiles
 from kubefolio.pipeline.rules import ProblemLog
-from kubefolio.pipeline.steps import MeasuredSite, Setup, WrittenSite
+from kubefolio.pipeline.steps import SiteFacts
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.rendering.components.links import Places
@@ -44,10 +41,13 @@ from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.pages.moved import list_moved_pages
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
-from kubefolio.support.problems import Problem, Severity
+from kubefolio.support.problems import Problem, ReportProblems, Severity
+
+ReadFacts = Callable[[Setup, ReportProblems], SiteFacts]
+"""Returns a site's facts, for a command that has them already or reads them in its own way."""
 
 
-class Content:
+class Build:
     """Takes the steps of a build in order, and holds their results between an engine's events.
 
     An engine calls the six methods from `begin` to `end` in turn, and finds and renders the pages in between.
@@ -55,92 +55,82 @@ class Content:
     """
 
     # What an engine sets before `begin`.
-    policy = DEFAULT
     places = Places()
     """Which pages are generated, and in which folder."""
-    given: Content | None = None
+    main: Build | None = None
     """For a translation, the build of the main site, whose facts, policy and log it uses. Otherwise, None."""
 
-    # The results of `begin`. If a hook replaces any of them, later steps use the replacement.
-    results: tuple[Setup | MeasuredSite | WrittenSite, ...] = ()
-    config_file: Path = Path("mkdocs.yml")
-    settings: Settings
-    profile: Profile
-    catalogue: Catalogue
-    site: Site
-    edition: Edition
-    subject: Cluster
-    """The cluster that the portfolio is about."""
+    # The results of `begin`.
+    setup: Setup | None = None
+    """None until the owner's settings and profile have been read without a mistake."""
     left_out = LeftOut()
     """The drafts and private files in docs/ that this site doesn't get."""
+    measured: MeasuredSite
     prose: Prose
     """The measures and claims that the owner's Markdown can refer to."""
-    _read_at: datetime | None = None
-    """When the facts were read. A subclass that overrides `read` sets it, together with `edition`."""
 
-    # The results of `finish`, which also replaces `site`, and adds to `prose`.
+    # The results of `finish`, which also completes `measured.site`, and adds to `prose`.
+    claims = NO_CLAIMS
     portfolio: Portfolio
     reference: ReferenceBlocks
     links: CrossLinks
     made: tuple[File, ...] = ()
     """The generated pages and files."""
 
-    # The result of `check_site`, if visitors are to get the site.
+    # The results of `check_site`.
+    leaks: Sequence[Leak] = ()
+    """What the scan has found, also what `public.yml` accepts."""
     public_files: PublicFiles | None = None
+    """None unless visitors are to get the site."""
 
-    def __init__(self, policy: Policy = DEFAULT) -> None:
+    def __init__(self, policy: Policy = DEFAULT, read_facts: ReadFacts | None = None) -> None:
         """Start with an empty log. A preview uses the same object for all its builds, so that it can reuse results."""
         self.policy = policy
         self.log = ProblemLog()
         self.kept = KeptResults()
         self.watched = WatchedFiles()
+        self._read_given_facts = read_facts
 
     # --- the order of a build
 
     def begin(
         self,
-        file: Path,
-        options: Mapping[str, Any] | None,
+        project: Project,
         language: str,
         exceptions: tuple[Exempt, ...] | None,
-        *folders: Path,
-        site_url: str | None = None,
+        *published: Path,
         look: bool = True,
-    ) -> MeasuredSite:
-        """Start a build: load the settings, read the facts, and choose the files in docs/ that the engine gets.
+    ) -> None:
+        """Start a build: read the facts, measure them, and choose the files in docs/ that the engine gets.
 
         Args:
-            file: The site's `mkdocs.yml`.
-            options: The plugin's options, or None to read them from that file.
+            project: The owner's site.
             language: The code of the language that this site is built in.
             exceptions: The `exempt` entries for the scan, or None if the scan doesn't run.
-            *folders: The folders that get published, which must not contain the alias key.
-            site_url: The site's address, if the engine knows it.
+            *published: The folders that get published, which must not contain the alias key.
             look: Whether the site has kubefolio's design.
-
-        Returns:
-            The site with its facts and measures. Its parts are also set as attributes, for hooks.
         """
         self.log = ProblemLog(self.log.on_problem)  # each build of a preview starts without problems
-        settings = self._load_settings(file, options, site_url)
-        steps.refuse_exposed_secrets(file, settings, folders)  # before reading, which may create the alias key
-        setup = steps.set_up(file, settings, language=language, places=self.places, exceptions=exceptions, look=look)
-        self._set_attributes(setup)
+        self.claims = NO_CLAIMS
+        if self.policy.is_serving:
+            self._follow_in_preview(project)
+        self.places = replace(self.places, folder=project.settings.prefix, only=project.settings.only)
+
+        steps.refuse_exposed_secrets(project, published)  # before reading, which may create the alias key
+        setup = steps.set_up(project, language=language, places=self.places, exceptions=exceptions, look=look)
+        self.setup = setup
         facts = self._find_facts(setup)
-        main_site = self.given.measured if self.given else setup  # a translation has the main site's private files
+        main_site = self.main.measured if self.main else setup  # a translation has the main site's private files
         self.left_out = choose_files(setup, main_site, self.policy, self.report)
-        measured = self.kept.measure(setup, facts)  # a preview reuses the result while settings and facts are the same
-        self._set_attributes(measured)
-        self.edition = measured.edition
-        self.subject = measured.subject
-        self.prose = macros.offer_measures(self, measured, keeps_tables=self.is_guest)
-        return measured
+        self.measured = self.kept.measure(setup, facts)  # a preview reuses it while settings and facts are the same
+        self.prose = macros.offer_measures(self, self.measured, keeps_tables=self.is_guest)
 
     def check_data(self) -> None:
         """Report failed sources, old facts and undecided names, before the engine spends time on pages."""
-        self.report(rules.judge_data(self.edition, self.site, self.settings.old_facts, self.policy))
+        if not self.policy.is_trial:  # which is only about the owner's text: `check` has its own exit code for sources
+            self.report(rules.judge_data(self.edition, self.site, self.settings.old_facts, self.policy))
 
-    def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> WrittenSite:
+    def finish(self, written: Sequence[SiteFile], find_file: FindFile, name: str, address: str) -> None:
         """Read the owner's pages, check the claims, and generate kubefolio's pages into `self.made`.
 
         Args:
@@ -148,28 +138,25 @@ class Content:
             find_file: Looks up any of the site's files by its path in docs/.
             name: The site's name.
             address: The URL that the engine builds the site for. In a preview, that's on this computer.
-
-        Returns:
-            The site with the claims and the portfolio from the owner's pages.
         """
         owners_pages = OwnPages(written, find_file, self.refer, self.left_out.unpublished, shows_todos=self.shows_todos)
-        main_build = self.given or self  # a translation takes the public URL and the original language from there
-        main_config = read_config(main_build.config_file)
+        main_build = self.main or self  # a translation takes the public URL and the original language from there
+        main_config = main_build.project.config
         # A CV that is printed from a preview must link to the published site, and not to this computer.
         configured_url = str(main_config.get("site_url") or "")
         published_url = find_published_url(address, configured_url, is_serving=self.policy.is_serving)
         original_language = read_language(main_config)
         result = steps.read_written(self.measured, owners_pages, name, address, original_language, published_url)
-        self.results = (self.measured, result)
+        self.claims = result.claims
         self.portfolio = result.portfolio
-        self.site = placement.choose_places(result.site, self.edition.clusters, written, find_file)
+        site = placement.choose_places(result.site, self.edition.clusters, written, find_file)
+        self.measured = replace(self.measured, site=site)
         macros.offer_claims(self, result.claims, owners_pages, written)
         self.report(rules.judge_front_matter(owners_pages.list_broken(), self.policy))
 
         # Pages are generated after the owner's are read, since they show the claims and incidents in those.
-        self.site, generated = placement.generate_pages(
-            self.measured, result.claims, self.policy, self.kept, self.report
-        )
+        site, generated = placement.generate_pages(self.measured, self.claims, self.policy, self.kept, self.report)
+        self.measured = replace(self.measured, site=site)  # it now says whether the facts are signed
         generated_paths = {file.path for file in generated}
         self.links = CrossLinks(self.measured, written, generated_paths, self.moved, self.prose)
         self.reference = ReferenceBlocks(self.measured, self.report, self.links.names)
@@ -178,7 +165,6 @@ class Content:
         if self.policy.stays_online:
             generated = placement.give_way(generated, written, self.links.notes.by_page.values(), self.report)
         self.made = placement.add_redirects(generated, written, self.moved)
-        return result
 
     def check_pages(self) -> None:
         """Report failed claims, and the mistakes that the engine met while it rendered the owner's pages."""
@@ -195,10 +181,10 @@ class Content:
         Call it after the engine and all its plugins have finished. It first removes private pages' attachments.
         """
         self.report(self.left_out.remove_attachments(site))
-        scan.check_built(self.measured, self.find_leaks, self.policy, site, expected, self.report)
+        self.leaks = scan.check_built(self.measured, self.claims, self.policy, site, expected, self.report)
         is_for_visitors = not (self.site.is_private or self.policy.is_serving)
         if is_for_visitors:  # name the files that the last build didn't publish, since one may be private
-            self.public_files = PublicFiles(self.left_out, site, find_memory(self.config_file, self.policy))
+            self.public_files = PublicFiles(self.left_out, site, find_memory(self.project, self.policy))
             self.report(self.public_files.describe())
 
     def end(self) -> None:
@@ -212,99 +198,66 @@ class Content:
 
     # --- what those steps take and leave
 
-    def _load_settings(self, file: Path, options: Mapping[str, Any] | None, site_url: str | None) -> Settings:
-        """Return the settings from the configuration `file` and `options`, and apply them to the generated paths."""
-        settings = load_settings(file, options, site_url)
-        if self.policy.is_serving:  # the engine doesn't watch files such as claims.yml and public.yml
-            self.watched.add(file, settings)
-        is_rebuild = bool(self.results)
-        if is_rebuild and settings.engine != self.settings.engine:  # a running preview can't switch engines
-            self._advise("engine: to use another one, stop this and run: kubefolio serve")
-        self.places = replace(self.places, folder=settings.prefix, only=settings.only)
-        return settings
+    def _follow_in_preview(self, project: Project) -> None:
+        """Watch the files that the engine doesn't, such as claims.yml, and say what a running preview can't change."""
+        self.watched.add(project)
+        if self.setup and project.settings.engine != self.setup.project.settings.engine:
+            self.report([Problem(Severity.ADVICE, "engine: to use another one, stop this and run: kubefolio serve")])
 
     def _find_facts(self, setup: Setup) -> SiteFacts:
         """Return the facts for this build. A preview reuses those of its last build while they're current.
 
         A translation reads nothing. It gets the main site's facts, and takes over the main site's policy.
         """
-        if main_build := self.given:
-            self.policy = main_build.policy
-            return SiteFacts(main_build.edition, main_build.site.now)
+        if self.main:
+            self.policy = self.main.policy
+            return SiteFacts(self.main.edition, self.main.site.now)
+        if self._read_given_facts:
+            return self._read_given_facts(setup, self.report)
+
+        def read_sources(late: LateMetrics | None) -> SiteFacts:
+            facts = steps.read_facts(setup.project, setup.wanted, self.policy, self.report, late)
+            of_sources = [problem for problem in self.log.reported if problem.source]
+            return replace(facts, problems=tuple(of_sources))
+
         policy = self.policy
-        facts = self.kept.read(
-            setup, self._read_facts, is_preview=policy.is_serving, polls_metrics=policy.polls_metrics
-        )
+        facts = self.kept.read(setup, read_sources, is_preview=policy.is_serving, polls_metrics=policy.polls_metrics)
         self.report(facts.problems)  # a build that reuses the facts must also say why a source failed
         return facts
 
-    def _read_facts(self) -> SiteFacts:
-        """Call `read`, and return its edition with the sources' problems, for a preview to reuse in later builds."""
-        self.read()  # `check` overrides it, and so may a plugin's subclass
-        problems = tuple(problem for problem in self.log.reported if problem.source)
-        return SiteFacts(self.edition, self._read_at, problems)
-
-    def read(self) -> None:
-        """Read the sources into `self.edition`, redacted for a public site, and report the warnings."""
-        self.kept.expire()  # if a hook calls this, a preview mustn't go back to older facts
-        # Only a preview that doesn't wait for Prometheus has this. When the metrics arrive, it builds again with the
-        # other sources' earlier facts, so the time of that reading still applies.
-        late_metrics = self.kept.reading
-        self._read_at = late_metrics.read_at if late_metrics else datetime.now(UTC)
-        self.edition = read_site(
-            self.settings,
-            self._read_at,
-            catalogue=self.catalogue,
-            report=self.report,
-            records=self.policy.leaves_traces,
-            policy=self.policy,
-            config_file=self.config_file,
-            with_track_record=wants_track_record(self.settings, self.config_file),
-            late=late_metrics,
-        )
-
-    def _set_attributes(self, result: Setup | MeasuredSite) -> None:
-        """Make a step's result the only one in `results`, and copy its parts to the attributes that hooks use."""
-        self.results = (result,)
-        self.config_file = result.config_file
-        self.settings = result.settings
-        self.profile = result.profile
-        self.catalogue = result.catalogue
-        self.site = result.site
-
-    @property
-    def measured(self) -> MeasuredSite:
-        """Return the result of `begin`, updated from the attributes that later steps and hooks may have replaced.
-
-        Raises:
-            AttributeError: `begin` hasn't read the facts yet.
-        """
-        for result in self.results:
-            if isinstance(result, MeasuredSite):
-                return replace(
-                    result,
-                    config_file=self.config_file,
-                    settings=self.settings,
-                    profile=self.profile,
-                    catalogue=self.catalogue,
-                    site=self.site,
-                    edition=self.edition,
-                    subject=self.subject,
-                )
-        raise AttributeError("the facts aren't known at this step of the build")
-
     def report(self, problems: Iterable[Problem]) -> None:
         """Add problems to the build's log, and raise a PublishError if any of them stops the build."""
-        if self.given:  # a translation uses the main site's log, so that a problem is reported once for all languages
-            self.given.report(problems)
+        if self.main:  # a translation uses the main site's log, so that a problem is reported once for all languages
+            self.main.report(problems)
         else:
             self.log.add(problems, self.policy)
 
-    def _advise(self, text: str) -> None:
-        """Report a warning that stops no build."""
-        self.report([Problem(Severity.ADVICE, text)])
-
     # --- what engines ask between the steps
+
+    @property
+    def project(self) -> Project:
+        """Return the owner's site."""
+        return self.measured.project
+
+    @property
+    def settings(self) -> Settings:
+        """Return the site's settings."""
+        return self.measured.settings
+
+    @property
+    def profile(self) -> Profile:
+        """Return who the site is about."""
+        return self.measured.profile
+
+    @property
+    def edition(self) -> Edition:
+        """Return the facts that the site shows."""
+        return self.measured.edition
+
+    @property
+    def site(self) -> Site:
+        """Return the options of the generated pages."""
+        return self.measured.site
 
     @property
     def is_guest(self) -> bool:
@@ -367,24 +320,9 @@ class Content:
         """Return a page's HTML with a banner and `noindex` if the site is private, and unchanged if it's public."""
         return mark_if_private(output, self.site)
 
-    def find_leaks(self, site: Path, expected: Sequence[str], *, only: Sequence[str] = ()) -> tuple[Report, list[Leak]]:
-        """Scan the built site in the folder `site`. Return the report, and where the owner's files have each finding.
-
-        Both still include the values that `public.yml` accepts. `expected` are the files that the site must have, and
-        `only` limits the scan to some files.
-        """
-        claims = NO_CLAIMS  # until `finish` has read the owner's pages
-        for result in self.results:
-            if isinstance(result, WrittenSite):
-                claims = result.claims
-                break
-        generated_pages = scan.render_in_each_language(self.measured, self.site, claims)
-        return scan.find_leaks(self.measured, site, expected, generated_pages, only)
-
     def scan(self, site: Path, expected: Sequence[str], *, only: Sequence[str] = ()) -> Report:
         """Scan the built site for private data, and return the report without the values that `public.yml` accepts.
 
         `expected` are the files that the folder `site` must have, and `only` limits the scan to some files.
         """
-        report, leaks = self.find_leaks(site, expected, only=only)
-        return scan.drop_accepted(report, leaks, self.settings)
+        return scan.scan_folder(self.measured, self.claims, site, expected, only)

@@ -12,7 +12,7 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import readings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.problems import DEPLOYED, is_failure
-from kubefolio.pipeline.content import Content
+from kubefolio.pipeline.build import Build
 from kubefolio.rendering.components.notice import site_of
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.diagram.text import with_html_entities
@@ -69,7 +69,7 @@ def _refuse_conflict_outside(text: str, regions: list[Region]) -> None:
     refuse_conflict(blank_fences(text))
 
 
-def find_stale(readme: Readme, content: Content) -> dict[Region, str]:
+def find_stale(readme: Readme, build: Build) -> dict[Region, str]:
     """Return the new table of each region that's out of date.
 
     Raises:
@@ -78,29 +78,29 @@ def find_stale(readme: Readme, content: Content) -> dict[Region, str]:
     stale = {}
     for region in readme.regions:
         place = Place(str(readme.path), region.line)
-        table = _render(region, content, place)
-        _refuse_private(table, readme.path.name, content, place)
+        table = _render(region, build, place)
+        _refuse_private(table, readme.path.name, build, place)
         if not region.has(table, readme.text):
             stale[region] = table
     return stale
 
 
-def _render(region: Region, content: Content, place: Place) -> str:
-    clusters = {cluster.name: cluster for cluster in content.edition.clusters}
-    name = region.request.cluster or content.subject.name
+def _render(region: Region, build: Build, place: Place) -> str:
+    clusters = {cluster.name: cluster for cluster in build.edition.clusters}
+    name = region.request.cluster or build.measured.subject.name
     if name not in clusters:
         raise SettingsError(Problem(Severity.ERROR, suggest("cluster", name, clusters), *place))
     cluster = clusters[name]
     _refuse_unread(cluster)
-    world = World(cluster.facts, site_of(cluster, content.site))
-    names = content.measured.open_names()
+    world = World(cluster.facts, site_of(cluster, build.site))
+    names = build.measured.open_names()
     written = region.request.applications
     unlisted = [each for each in written if not (names.find(each, name) and names.is_public(each))]
     if unlisted and not isinstance(world.applications, Missing):  # the table says why they weren't read
         mistakes = [names.judge(each, name) or Problem(Severity.ERROR, _NOT_PUBLIC) for each in unlisted]
         raise SettingsError(*(mistake.at(place) for mistake in mistakes))
-    request = replace(region.request, applications=tuple(map(content.edition.spellers[name].refer, written)))
-    with use_language(content.site.language):
+    request = replace(region.request, applications=tuple(map(build.edition.spellers[name].refer, written)))
+    with use_language(build.site.language):
         table = attempt(lambda: render_table(world, request))
     if isinstance(table, Missing):
         lines = [f"{region.request.table}: {table.missing}"]
@@ -119,10 +119,10 @@ def _refuse_unread(cluster: Cluster) -> None:
             raise SourceError(f"Nothing was written: {failure.missing}\nTo see why: kubefolio doctor", failure.missing)
 
 
-def _refuse_private(table: str, file_name: str, content: Content, place: Place) -> None:
+def _refuse_private(table: str, file_name: str, build: Build, place: Place) -> None:
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         Path(folder, file_name).write_text(with_html_entities(table), "utf-8")
-        report = content.scan(Path(folder), [file_name])
+        report = build.scan(Path(folder), [file_name])
     if report.total:
         texts = [f"the table would have {finding.what} ({finding.kind})" for finding in report.findings]
         leaks = [Problem(Severity.LEAK, text, *place) for text in texts]

@@ -1,0 +1,54 @@
+"""The site that the owner's pages are part of: before its facts are read, and with them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.collect.edition import Edition
+from kubefolio.collect.wanted import Wanted
+from kubefolio.config.project import Project
+from kubefolio.config.settings import Settings
+from kubefolio.facts.fleet import Cluster
+from kubefolio.measures import Catalogue
+from kubefolio.measures.base import Measurement
+from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.portfolio.profile import (
+    Profile,
+)
+from kubefolio.support.frozen import frozen
+
+
+@frozen
+class Setup:
+    """What the owner's files say, before any source is read."""
+
+    project: Project
+    profile: Profile
+    wanted: Wanted
+    """Its catalogue has the owner's targets and named kinds."""
+    site: Site
+
+
+@frozen
+class MeasuredSite:
+    """A site with its facts. Profile and catalogue use the names of its edition."""
+
+    project: Project
+    profile: Profile
+    catalogue: Catalogue
+    site: Site
+    edition: Edition
+    subject: Cluster
+    """The cluster that the portfolio is about."""
+    measurements: Mapping[str, Measurement]
+    measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
+
+    @property
+    def settings(self) -> Settings:
+        """Return the site's settings."""
+        return self.project.settings
+
+    def open_names(self) -> ApplicationNames:
+        """Return a lookup for the names of applications, which keeps track of those that it couldn't judge."""
+        return ApplicationNames(self.edition, self.site.places.folder, self.subject.name)

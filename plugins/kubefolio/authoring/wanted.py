@@ -1,0 +1,71 @@
+"""Find what the owner's pages ask of the sources, so that reading those needn't know about pages."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+from contextlib import suppress
+from functools import cache, lru_cache, partial
+from pathlib import Path
+
+from kubefolio.authoring.application_measures import record_mentioned
+from kubefolio.authoring.written import list_private, read_claims, read_pages
+from kubefolio.collect.wanted import Wanted
+from kubefolio.config.project import Project
+from kubefolio.config.settings import choose_texts
+from kubefolio.measures import Catalogue, load_catalogue
+from kubefolio.rendering.portfolio.profile import parse_profile
+from kubefolio.support.errors import LedgerError
+from kubefolio.support.files import read_if_there
+
+_TRACK_RECORD_BLOCK = re.compile(rb"""portfolio\(\s*["']track_record["']""")
+
+
+def list_wanted(project: Project) -> Wanted:
+    """Return the measures of a site, and what else its pages need from the sources."""
+    settings = project.settings
+    contents = [read_if_there(Path(file)) for file in (settings.measures, settings.standard) if file]
+    catalogue = _load_catalogue(settings.measures, settings.standard, *contents)
+    return Wanted(
+        catalogue=record_mentioned(catalogue, project),
+        has_track_record=shows_track_record(project),
+        list_named_measures=cache(partial(_list_named_measures, project)),
+    )
+
+
+@lru_cache(maxsize=1)
+def _load_catalogue(measures: str | None, standard: str | None, *_contents: bytes | None) -> Catalogue:
+    """Return the same catalogue while the files stay the same: an owner's measure or check only equals itself."""
+    return load_catalogue(measures, standard)
+
+
+def shows_track_record(project: Project) -> bool:
+    """Return whether a site has the `track_record` option, or a page with the block in this edition."""
+    if project.settings.track_record:
+        return True
+    if not project.config_file.is_file():
+        return False
+    for page in project.docs.rglob("*.md"):
+        with suppress(OSError):  # the engine reports it
+            if not _TRACK_RECORD_BLOCK.search(page.read_bytes()):
+                continue
+            path = page.relative_to(project.docs).as_posix()
+            if project.settings.edition == "private" or path not in list_private(project):
+                return True
+    return False
+
+
+def _list_named_measures(project: Project) -> Collection[str]:
+    """Return the measures that the owner names in a badge, a target, a public page or a claim."""
+    from kubefolio.authoring.named_measures import find_measures  # noqa: PLC0415  # a collector doesn't need it
+
+    settings = project.settings
+    names = set(settings.badges or ())
+    for target in parse_profile(choose_texts(settings.portfolio, "")).targets:
+        names.update(target.names)
+    with suppress(LedgerError):  # a build reports it
+        for _, text in list(read_pages(project)):
+            names.update(find_measures(text, project.config, settings.engine))
+        for claim in read_claims(project).claims:
+            names.update(claim.names)
+    return names

@@ -1,0 +1,83 @@
+"""A site as its files and the command's overrides describe it. A command loads it once, and passes it on."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import field, replace
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from kubefolio.config.load import load_settings
+from kubefolio.config.mkdocs_yml import PLUGIN, locate_config, locate_options, read_config_file, select_options
+from kubefolio.config.settings import Settings
+from kubefolio.support.frozen import frozen
+
+
+@frozen
+class Project:
+    """The owner's site. Load it again after writing one of its files, and never keep it in a global variable."""
+
+    config_file: Path
+    """Its `mkdocs.yml`, which may stand for a file with another name, or be missing."""
+    settings: Settings
+    config: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    """All of its configuration. Changing the menu, say, changes neither facts nor measures, so it isn't compared."""
+    options_config: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    """The configuration with the plugins' options. It's `config`, unless `zensical.toml` leaves them to MkDocs'."""
+
+    @property
+    def folder(self) -> Path:
+        """Return the folder of `mkdocs.yml`."""
+        return self.config_file.parent
+
+    @property
+    def docs(self) -> Path:
+        """Return the folder of the owner's pages."""
+        return self.folder / str(self.config.get("docs_dir") or "docs")
+
+    @property
+    def site_dir(self) -> Path:
+        """Return the folder that gets the built site, unless the command names another."""
+        return self.folder / str(self.config.get("site_dir") or "site")
+
+    @property
+    def published_folders(self) -> list[Path]:
+        """Return the folders whose files an engine copies into the site: the pages, and the theme's overrides."""
+        theme = self.config.get("theme")
+        overrides = theme.get("custom_dir") if isinstance(theme, dict) else None
+        return [self.docs, self.folder / str(overrides)] if overrides else [self.docs]
+
+    @property
+    def committed_history(self) -> Path:
+        """Return the history that the site's options name, even if `$KUBEFOLIO_HISTORY` records elsewhere."""
+        return self.folder / str(self.options_of().get("history") or "history.jsonl")
+
+    def options_of(self, plugin: str = PLUGIN) -> dict[str, Any]:
+        """Return a plugin's options as the owner wrote them; empty if the site lacks it."""
+        return select_options(self.options_config, locate_options(self.config_file), plugin)
+
+    def of_cluster(self, name: str) -> Project:
+        """Return the site as if it only had the cluster with this name. A site's only cluster has no name."""
+        return replace(self, settings=self.settings.of_cluster(name)) if name else self
+
+    def with_settings(self, **changes: object) -> Project:
+        """Return the site with other values for some of its settings."""
+        return replace(self, settings=msgspec.structs.replace(self.settings, **changes))
+
+
+def load_project(config_file: Path, options: Mapping[str, Any] | None = None, site_url: str | None = None) -> Project:
+    """Return the site with this `mkdocs.yml`. An engine passes the plugin's options and the address that it has.
+
+    Raises:
+        SettingsError: the configuration or `public.yml` has a mistake.
+    """
+    file = locate_config(config_file)
+    options_file = locate_options(config_file)
+    config = read_config_file(file)
+    options_config = config if options_file == file else read_config_file(options_file)
+    if options is None:
+        options = select_options(options_config, options_file, PLUGIN)
+    settings = load_settings(config_file, options, site_url or str(config.get("site_url") or ""))
+    return Project(config_file, settings, config, options_config)
