@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import ast
 import importlib
 import re
 import subprocess
+from collections import defaultdict
 from graphlib import TopologicalSorter
 from pathlib import Path
 
@@ -143,3 +145,20 @@ def test_rendering_reads_no_tools_field() -> None:
     files = [file for file in (PACKAGE / "rendering").rglob("*") if file.suffix in (".py", ".j2")]
     read = [(name_of(file), field) for file in files for field in reading.findall(file.read_text("utf-8"))]
     assert read == [], "let the integration yield evidence, and the model make the verdict"
+
+
+def test_a_class_that_another_package_imports_has_a_unique_name():
+    homes = defaultdict(list)
+    imported = set()
+    for file in PACKAGE.rglob("*.py"):
+        package = file.relative_to(PACKAGE).parts[0]
+        module = ast.parse(file.read_text("utf-8"))
+        for node in module.body:
+            if isinstance(node, ast.ClassDef):
+                homes[node.name].append(name_of(file))
+        for node in ast.walk(module):
+            is_ours = isinstance(node, ast.ImportFrom) and node.module.startswith("kubefolio.")
+            if is_ours and node.module.split(".")[1] != package:
+                imported.update(alias.name for alias in node.names)
+    assert {"Build", "Problem", "Project"} <= imported
+    assert {name: files for name, files in homes.items() if name in imported and len(files) > 1} == {}

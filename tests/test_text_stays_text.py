@@ -8,7 +8,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
-from kubefolio.cli.diff import Row, format_markdown
+from kubefolio.cli.diff import ChangeRow, format_markdown
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.measures import load_catalogue
@@ -23,7 +23,7 @@ PIECES = [*"`\\|*_~[]()<>!#$ a\n\x1b", "```", "&amp;", "@team", "https://x.examp
 @given(st.lists(st.sampled_from(PIECES), max_size=8).map("".join))
 @example("2 ```[click](https://x.example) <img src=x>`")
 def test_a_comment_has_only_text_and_code(text):
-    comment = format_markdown([Row("Upgraded", text, text, "last")])
+    comment = format_markdown([ChangeRow("Upgraded", text, text, "last")])
     tokens = MarkdownIt().enable(["table", "strikethrough"]).parse(comment)
     cells = [token for token in tokens if token.type == "inline"]
     assert len(cells) == 1 + 4 + 4

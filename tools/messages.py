@@ -39,7 +39,7 @@ CHANGING = tuple(
     for name in ("Project-", "Report-", "POT-", "PO-", "Last-", "Language-Team", "MIME", "Generated")
 )
 """Header lines of a catalogue that change without its messages."""
-CONTEXTS = ((KEYWORDS, None), ({"State": None, "mark_state": None}, "state"))
+CONTEXTS = ((KEYWORDS, None), ({"MarkedState": None, "mark_state": None}, "state"))
 """States have a context, to translate them separately."""
 Found = tuple[str, "str | tuple[str, ...]", "str | None"]
 """File, message or its plural forms, and context."""

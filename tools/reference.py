@@ -18,7 +18,7 @@ from kubefolio.measures.base import Measure
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.pages import PAGES
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
 
 FOLDER = Path(__file__).parents[1] / "guide/docs/reference"
@@ -162,7 +162,7 @@ files. Use the real name, or an alias such as `name-7dk2m9q`. Aliases never chan
 
 
 def _pages() -> list[Page]:
-    world = World(read_example())
+    world = PageData(read_example())
     pages = [page for build_pages in PAGES for page in build_pages(world)]
     return [page for page in pages if not is_listed_elsewhere(f"{page.address}index.md")]
 

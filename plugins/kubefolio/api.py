@@ -23,8 +23,8 @@ from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.model.version import Version
 from kubefolio.privacy import aliases as _aliases
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import try_statements
 from kubefolio.support.errors import SnapshotError
 
@@ -69,9 +69,9 @@ def read_snapshot(path: str | PathLike[str]) -> FactSet:
 
 def judge_protections(facts: FactSet, catalogue: Catalogue = CATALOGUE) -> dict[str, Coverage | Missing]:
     """Return the verdicts of the Checks page by ID, without the protections that don't apply to the cluster."""
-    world = World(facts, Site(catalogue=catalogue), taken=measure_on_demand(facts, catalogue, NO_HISTORY))
+    page_data = PageData(facts, PageOptions(catalogue=catalogue), taken=measure_on_demand(facts, catalogue, NO_HISTORY))
     verdicts = {}
-    for statement, proof in try_statements(world):
+    for statement, proof in try_statements(page_data):
         verdicts[statement.id] = proof if isinstance(proof, Missing) else proof.coverage or Coverage(proof.state)
     return verdicts
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import msgspec
 import pytest
 
-from kubefolio.claims import Verdict, check_claims, parse_ledger
+from kubefolio.claims import ClaimResult, check_claims, parse_ledger
 from kubefolio.claims.check import describe, find_other_numbers
 from kubefolio.claims.results import parse_results
 from kubefolio.facts.base import Missing, Reading
@@ -17,11 +17,11 @@ from kubefolio.support.errors import LedgerError
 from tests.scenarios import LEDGER, scenario, without
 
 
-def verdicts(facts: FactSet) -> dict[str, Verdict]:
+def verdicts(facts: FactSet) -> dict[str, ClaimResult]:
     return {one.claim.id: one for one in check_claims(LEDGER, measure_all(facts))}
 
 
-def check_one(text: str, facts: FactSet) -> Verdict:
+def check_one(text: str, facts: FactSet) -> ClaimResult:
     return check_claims(parse_ledger(text, "claims.yml"), measure_all(facts))[0]
 
 

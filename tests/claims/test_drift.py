@@ -17,7 +17,7 @@ import msgspec
 import pytest
 from click.testing import CliRunner
 
-from kubefolio.claims import Verdict, check_claims, parse_ledger
+from kubefolio.claims import ClaimResult, check_claims, parse_ledger
 from kubefolio.cli import main
 from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing, Reading, SourceName, Untrusted
@@ -186,7 +186,7 @@ DRIFTS: dict[str, tuple[Drift, ...]] = {
 EVERY_DRIFT = [(claim, number) for claim, drifts in DRIFTS.items() for number in range(len(drifts))]
 
 
-def check(facts: FactSet) -> dict[str, Verdict]:
+def check(facts: FactSet) -> dict[str, ClaimResult]:
     verdicts = check_claims(parse_ledger(CLAIMS, "claims.yml"), measure_on_demand(facts, CATALOGUE, NO_HISTORY))
     return {one.claim.id: one for one in verdicts}
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from kubefolio.claims import Verdict, check_claims, parse_ledger
+from kubefolio.claims import ClaimResult, check_claims, parse_ledger
 from kubefolio.collect.read import read_example
 from kubefolio.measures import load_catalogue, measure_all
 
@@ -35,20 +35,20 @@ WRONG = {"quorum", "uptime", "gitops", "by-hand"}
 
 
 @pytest.fixture(scope="module")
-def verdicts() -> dict[str, Verdict]:
+def verdicts() -> dict[str, ClaimResult]:
     catalogue = load_catalogue(str(ROOT / "measures.yml"))
     found = check_claims(parse_ledger(LEDGER, "claims.yml"), measure_all(read_example(), catalogue))
     return {one.claim.id: one for one in found}
 
 
-def test_known_wrong_claims_fail(verdicts: dict[str, Verdict]) -> None:
+def test_known_wrong_claims_fail(verdicts: dict[str, ClaimResult]) -> None:
     assert {name for name, one in verdicts.items() if one.outcome == "fails"} == WRONG
     quorum = verdicts["quorum"].taken
     assert quorum
     assert quorum.value == 0
 
 
-def test_true_claims_hold_and_uncheckable_ones_are_stated(verdicts: dict[str, Verdict]) -> None:
+def test_true_claims_hold_and_uncheckable_ones_are_stated(verdicts: dict[str, ClaimResult]) -> None:
     assert {name for name, one in verdicts.items() if one.outcome == "stated"} == {"intrusions", "learning"}
     assert {name for name, one in verdicts.items() if one.outcome == "holds"} == {*verdicts} - WRONG - {
         "intrusions",

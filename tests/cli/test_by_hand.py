@@ -11,7 +11,7 @@ from kubefolio.config.load import load_settings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.diagram.software import find_software
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.repeated_dates import drop_repeated_source
 from tests.cli.test_init import run
 from tests.model.reach.test_git import read
@@ -186,7 +186,7 @@ def test_public_facts_name_no_such_folder_even_if_all_names_are_published():
 )
 def test_the_platform_has_what_deploys_it_unless_that_is_hidden(tmp_path, files, hide, controllers):
     facts = public(read(write(tmp_path / "lab", files)), names=Choice(hide=tuple(hide.split())))
-    assert find_software(World(facts, SITE)).keys() & {"argo-cd", "flux"} == controllers
+    assert find_software(PageData(facts, SITE)).keys() & {"argo-cd", "flux"} == controllers
 
 
 def test_the_diagrams_of_two_clusters_keep_their_own_counts():
@@ -207,4 +207,4 @@ def test_the_platform_has_each_chart_of_a_bundle_unless_it_is_hidden(tmp_path, h
     }
     names = Choice(others="publish", hide=tuple(hide.split()))
     facts = public(read(write(tmp_path / "lab", DEPLOYED | files)), software="publish", names=names)
-    assert find_software(World(facts, SITE)).keys() & {*wanted, "kagent"} == shown
+    assert find_software(PageData(facts, SITE)).keys() & {*wanted, "kagent"} == shown

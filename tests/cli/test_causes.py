@@ -10,7 +10,7 @@ from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import API_SERVERS
 from kubefolio.measures import load_catalogue
 from kubefolio.measures.exporters import EXPORTERS
-from kubefolio.sources.prometheus.targets import Scrapes, Target
+from kubefolio.sources.prometheus.targets import Scrapes, ScrapeTarget
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios import without
 
@@ -23,10 +23,10 @@ OPERATOR = deployment(
     "quay.io/prometheus-operator/prometheus-operator:v0.90.0",
     labels={"helm.sh/chart": "kube-prometheus-stack-88.5.3", "app.kubernetes.io/instance": "watch"},
 )
-UP = Target(is_up=True, drops_series=False, namespace="tools", service="tool", pod="tool-1")
+UP = ScrapeTarget(is_up=True, drops_series=False, namespace="tools", service="tool", pod="tool-1")
 DOWN = UP._replace(is_up=False)
 OTHER = UP._replace(namespace="watch", service="operator", pod="operator-1")
-PROBE = Target(is_up=False, drops_series=False, job="web", instance="https://blog.example.net")
+PROBE = ScrapeTarget(is_up=False, drops_series=False, job="web", instance="https://blog.example.net")
 STOPPED_GATUS = deployment("up/gatus", "ghcr.io/twin/gatus:v5") | {"status": {"readyReplicas": 0}}
 POLICY = thing("networking.k8s.io/v1", "NetworkPolicy", "tools/closed", {"podSelector": {}, "policyTypes": ["Ingress"]})
 DATABASE = thing(
@@ -60,7 +60,7 @@ def pod(phase):
 def diagnose(exporter, *parts):
     objects = [part for part in parts if isinstance(part, dict)]
     facts = read_objects([OPERATOR, service("watch/operator"), service("tools/tool"), *objects])
-    return Diagnosis(facts, BY_ID[exporter], [OTHER, *(part for part in parts if isinstance(part, Target))])
+    return Diagnosis(facts, BY_ID[exporter], [OTHER, *(part for part in parts if isinstance(part, ScrapeTarget))])
 
 
 @pytest.mark.parametrize(
@@ -90,7 +90,7 @@ def diagnose(exporter, *parts):
         ("longhorn", [tool(), monitor(), UP], "is up", "enabled"),
         ("cloudnative-pg", [tool("ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0"), UP], "no pods", "PodMonitor"),
         ("cloudnative-pg", [tool("ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0"), DATABASE], "PodMonitor", "no pods"),
-        ("kubelet", [Target(is_up=False, drops_series=False, job="kubelet", node="one")], "down: one", "enabled"),
+        ("kubelet", [ScrapeTarget(is_up=False, drops_series=False, job="kubelet", node="one")], "down: one", "enabled"),
         ("probes", [tool("ghcr.io/twin/gatus:v5")], "metrics: true", "blackbox"),
         ("probes", [tool("louislam/uptime-kuma:2")], "API keys", "blackbox"),
         ("probes", [tool(BLACKBOX), PROBE], "is down: https://blog", "No ServiceMonitor"),

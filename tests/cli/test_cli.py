@@ -17,7 +17,7 @@ from kubefolio.collect.read import read_example
 from kubefolio.config.settings import Settings
 from kubefolio.facts.base import NOT_RECORDED, Reading
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.authoring.test_private_files import git
 from tests.editions import read_site
 from tests.rendering.single_cluster import render
@@ -118,7 +118,7 @@ def test_markdown_option_writes_the_generated_pages(folder: Path) -> None:
     result = run("build", "--markdown", "out")
     assert result.exit_code == 0, result.output
     written = {str(file.relative_to(folder / "out")): file.read_text("utf-8") for file in (folder / "out").rglob("*.*")}
-    expected = render(read_site(Settings(), NOW).facts, Site(exceptions=(), look=False))
+    expected = render(read_site(Settings(), NOW).facts, PageOptions(exceptions=(), look=False))
     assert written.keys() == {".kubefolio-files.json", *(file.path for file in expected)}
     assert run("build", "--markdown", "out").exit_code == 0
 

@@ -15,7 +15,7 @@ from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.config.load import load_settings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
-from kubefolio.rendering.components.notice import Site, build_notices
+from kubefolio.rendering.components.notice import PageOptions, build_notices
 from kubefolio.support.files import cache_folder
 from tests.editions import read_site
 from tests.engines.sites import ENGINES, SmallSite
@@ -168,8 +168,8 @@ def test_the_notice_has_the_date_of_the_oldest_data(read, home):
     read(4, sources=home.sources)
     (file,) = cache_folder().glob("last/*/cluster*.json")
     facts = read_snapshot(file)
-    assert "2 Jan 2026" in build_notices(facts, Site())[0].replace("\N{NO-BREAK SPACE}", " ")
-    assert "3 Jan 2026" in build_notices(facts, Site(), ("pods",))[0].replace("\N{NO-BREAK SPACE}", " ")
+    assert "2 Jan 2026" in build_notices(facts, PageOptions())[0].replace("\N{NO-BREAK SPACE}", " ")
+    assert "3 Jan 2026" in build_notices(facts, PageOptions(), ("pods",))[0].replace("\N{NO-BREAK SPACE}", " ")
 
 
 def test_a_build_in_ci_keeps_nothing(read, home, monkeypatch):

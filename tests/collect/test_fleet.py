@@ -26,7 +26,7 @@ from kubefolio.measures import CATALOGUE, Measurement, measure_all
 from kubefolio.measures.fleet import SUMS, measure_fleet
 from kubefolio.pipeline.generate import measure_each, render
 from kubefolio.rendering.components.notice import DOWN, SNAPSHOT, state_of
-from kubefolio.rendering.pages.base import world_of
+from kubefolio.rendering.pages.base import page_data_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import claim_targets, parse_profile
 from kubefolio.support.errors import LedgerError, SettingsError, SnapshotError
@@ -282,7 +282,7 @@ def test_the_portfolio_shows_the_chosen_cluster() -> None:
         choose_cluster(TWO.clusters, "lab")
     with pytest.raises(SettingsError, match="Remove it"):
         choose_cluster((Cluster("", HEALTHY),), "home")
-    world = world_of(choose_cluster(TWO.clusters, "edge"), SITE, NO_CLAIMS, measured)
+    world = page_data_of(choose_cluster(TWO.clusters, "edge"), SITE, NO_CLAIMS, measured)
     assert all(address.startswith("clusters/edge/applications/") for address in world.application_pages.values())
     profile = parse_profile({"cluster": "edge", "targets": [{"measure": "gitops.share", "target": "95 %"}]})
     assert claim_targets(profile, measured, CATALOGUE).claims[0].measure == "edge/gitops.share"

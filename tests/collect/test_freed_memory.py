@@ -12,7 +12,7 @@ from kubefolio.engines.mkdocs.files import generate_file
 from kubefolio.model.failure.affinity import Affinities
 from kubefolio.model.failure.nodes import NodeIndex
 from kubefolio.rendering.pages.application.view import build_pages
-from kubefolio.rendering.pages.base import PackedDocument, World
+from kubefolio.rendering.pages.base import PackedDocument, PageData
 from kubefolio.rendering.pages.layout import render_page
 from tests.privacy import redactor
 from tests.scenarios import SITE, scenario
@@ -27,7 +27,7 @@ def without_collector():
 
 @pytest.mark.usefixtures("without_collector")
 def test_a_rendered_page_doesnt_keep_its_data():
-    world = World(scenario("healthy"), SITE)
+    world = PageData(scenario("healthy"), SITE)
     pages = build_pages(world)
     views = [weakref.ref(page.view) for page in pages]
     documents = [render_page(page, world) for page in pages]

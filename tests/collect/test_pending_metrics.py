@@ -12,9 +12,9 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import find_stand_ins, list_problems
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.measures import measure_all
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.applications.record import find_record
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.sources.prometheus import PrometheusSettings
 from kubefolio.support.errors import SnapshotError
 
@@ -34,7 +34,7 @@ def test_a_measure_has_its_final_value_or_is_pending():
 
 
 def list_fields(facts):
-    world = World(facts, Site("private"))
+    world = PageData(facts, PageOptions("private"))
     records = [asdict(find_record(world, application)) for application in world.applications]
     return {(record["name"], field): value for record in records for field, value in record.items()}
 

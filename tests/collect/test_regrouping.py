@@ -21,7 +21,7 @@ from kubefolio.facts.past.history import History
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from tests.compat.sites import run
@@ -91,7 +91,7 @@ def corrected(request, tmp_path):
 
 
 def list_shown(facts):
-    return [application.name for application in World(facts).applications]
+    return [application.name for application in PageData(facts).applications]
 
 
 def test_corrections_apply_in_order(corrected):
@@ -160,8 +160,8 @@ def test_no_list_names_a_part_of_a_hidden_application(corrected):
 def test_a_hidden_part_hides_no_namesake(corrected, other):
     private = corrected(units=UNITS | {other: program(f"web/{other}", "gitea/gitea:1.25")})
     facts = public(private, names=Choice(hide=("zoo",), others="publish"))
-    assert [(one.name, one.version) for one in World(facts).applications if "gitea" in one.name] == [(other, "1.25")]
-    assert len(World(facts).hidden) == 2
+    assert [(one.name, one.version) for one in PageData(facts).applications if "gitea" in one.name] == [(other, "1.25")]
+    assert len(PageData(facts).hidden) == 2
     pages = "".join(str(file.content) for file in render(facts, SITE) if file.path.endswith((".md", ".json")))
     assert set(re.findall(r"\b(?:1\.2[45]|zoo|quokka)\b", html.unescape(pages))) == {"1.25"}
 

@@ -19,8 +19,8 @@ from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.declared import list_unread
 from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.track_record import find_track_record, list_bars
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.track_record import build_chart, describe_dates
 from kubefolio.support.files import cache_folder
 from tests.editions import make_public, read_site
@@ -112,7 +112,7 @@ def read(*, records=False):
 
 def words(**arguments):
     """Return the heading, and the text of each bar."""
-    chart = build_chart(World(read(**arguments)[0], Site()))
+    chart = build_chart(PageData(read(**arguments)[0], PageOptions()))
     rows = {row.name: row.words for rows in chart.layers.values() for row in rows} | {"": chart.heading}
     return {name: text.replace("\N{NO-BREAK SPACE}", " ") for name, text in rows.items()}
 
@@ -270,7 +270,7 @@ def test_an_empty_block_says_why():
     make_past()
     configure(track_record={"since": "2026-08-15"})
     facts, warnings = read()
-    assert build_chart(World(facts, Site())) is None
+    assert build_chart(PageData(facts, PageOptions())) is None
     assert "until a whole calendar month" in warnings[-1]
     clone_last_commit()
     configure("../shallow")
@@ -281,7 +281,7 @@ def test_a_commit_that_wasnt_read_fully_proves_no_removal():
     commit("2026-01-10", cilium="1.14.0", longhorn="1.6.0")
     commit("2026-05-15", cilium="{broken")
     assert words()["Cilium"] == "At least Jan 2026 to May 2026"
-    assert "until at least May" in describe_dates(World(read()[0], Site()))["cilium"]
+    assert "until at least May" in describe_dates(PageData(read()[0], PageOptions()))["cilium"]
 
 
 @pytest.mark.parametrize(

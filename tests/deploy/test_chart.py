@@ -14,7 +14,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import load_command, main
 from kubefolio.cli.deploy.writers.routing import Routing
-from kubefolio.cli.deploy.writers.values import Target, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, render_settings
 from kubefolio.facts.factset import FactSet
 from tests.deploy.rendered import (
     CHART,
@@ -249,7 +249,7 @@ def test_invalid_value_is_refused_with_its_key(values: dict[str, Any], key: str)
 
 
 def test_the_example_is_what_init_writes_and_argo_cd_may_deploy_it(rendered: Rendered, *, update_golden: bool) -> None:
-    target = Target("portfolio.example.net", FactSet(), GATEWAY)
+    target = DeployTarget("portfolio.example.net", FactSet(), GATEWAY)
     for path, text in render_settings(target, NAME, "https://github.com/example/portfolio").items():
         name = path.removeprefix("deploy/")
         written = text.replace("vendor/kubefolio", "deploy/chart")

@@ -7,7 +7,7 @@ from itertools import product
 from pathlib import Path
 
 from kubefolio.cli.deploy.writers.pipelines import render_pipelines
-from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.config.settings import Settings
 
 _PLUGINS = {".": "[search]", "notes": "[social, git-revision-date-localized]"}
@@ -22,7 +22,7 @@ def render_all():
     for host, variant, folder in product(("github", "gitlab"), ways, _PLUGINS):
         way, _, collector = variant.partition("-")
         snapshot = "snapshot.age" if collector else _SNAPSHOTS[folder]
-        repository = Repository(f"https://{host}.com/me/site", folder, is_gitlab=host == "gitlab")
+        repository = SiteRepository(f"https://{host}.com/me/site", folder, is_gitlab=host == "gitlab")
         with tempfile.TemporaryDirectory() as root:
             site = Path(root, folder)
             site.mkdir(exist_ok=True)

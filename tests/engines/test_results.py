@@ -18,7 +18,7 @@ from kubefolio.facts.past.history import State
 from kubefolio.measures import measure_all
 from kubefolio.measures.traffic import describe_probe_share
 from kubefolio.rendering.result_days import read_days
-from kubefolio.rendering.results import Results
+from kubefolio.rendering.results import ResultTables
 from kubefolio.support.problems import Place
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
@@ -209,7 +209,7 @@ def test_probes_are_mentioned_once_below_the_table(share, mentions):
     requests = measure_all(read_example())["traffic.requests"]
     requests = replace(requests, probe_share=share, qualifier=describe_probe_share(share) if share else "")
     verdicts = check_claims(parse_results(page, "docs/index.md"), {"traffic.requests": requests})
-    results = Results(verdicts, {}, lambda text, _page: text, "", "index.md")
+    results = ResultTables(verdicts, {}, lambda text, _page: text, "", "index.md")
     shown = BeautifulSoup(results.replace_tables(markdown.markdown(page, extensions=["tables"])), "html.parser")
     assert "automated" not in shown.table.text
     assert shown.text.count("Up to 50% of the requests are automated checks") == mentions

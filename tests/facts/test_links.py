@@ -7,7 +7,7 @@ import pytest
 
 from kubefolio.facts.links import find_links
 from kubefolio.integrations import KINDS
-from kubefolio.sources.kubernetes.objects import Listing
+from kubefolio.sources.kubernetes.objects import ListedObjects
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, labels
 from tests.yaml_text import dump_documents
@@ -38,7 +38,7 @@ def test_only_http_and_https_urls_are_links(value):
 @pytest.mark.parametrize("ready", [1, "not a number"])
 def test_a_page_of_the_api_gives_each_object_its_own_links(ready):
     items = [deployment("a/plain", ready=ready), deployment("a/linked", annotations={"a8r.io/runbook": URL})]
-    listing = Listing(next(kind for kind in KINDS if kind.field == "deployments"))
+    listing = ListedObjects(next(kind for kind in KINDS if kind.field == "deployments"))
     listing.add_page(json.dumps({"items": items}).encode())
     assert {fact.name: fact.links for fact in listing.facts if fact.links} == {"linked": (("Runbook", URL),)}
 

@@ -23,7 +23,7 @@ from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import measure_all
 from kubefolio.measures.standard.score import SCORER
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.gaps.lab import NEW, OLD, URL, argo_application, draw_cluster, draw_repository
@@ -85,7 +85,7 @@ def list_outcomes(facts):
 
 
 def read_pages(facts):
-    return "\n".join(map(str, render(facts, Site())))
+    return "\n".join(map(str, render(facts, PageOptions())))
 
 
 @pytest.mark.parametrize("seed", SEEDS)

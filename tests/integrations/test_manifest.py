@@ -10,7 +10,7 @@ from kubernetes.utils import parse_quantity as parse_like_the_client
 from benchmarks.facts import read_objects
 from kubefolio.facts.merge import known_routes
 from kubefolio.facts.quantity import parse_quantity
-from kubefolio.sources.gitops.describe.network import Place, routes
+from kubefolio.sources.gitops.describe.network import ReleaseName, routes
 from kubefolio.sources.gitops.describe.volumes import claims
 from kubefolio.sources.gitops.files.repository import Obj
 from tests.model.manifests import thing
@@ -23,7 +23,7 @@ ROUTES = [
 
 
 def from_git(find, manifest):
-    return find([Obj(manifest, "shop.yaml", 1)], [], Place("shop", "web"))
+    return find([Obj(manifest, "shop.yaml", 1)], [], ReleaseName("shop", "web"))
 
 
 @pytest.mark.parametrize("manifest", ROUTES, ids=lambda manifest: manifest["kind"])

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from kubefolio.cli.deploy.online import check_online
-from kubefolio.cli.deploy.writers.values import Target, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, render_settings
 from kubefolio.facts.factset import FactSet
 from tests.cli.writers.conftest import site  # noqa: F401  # a fixture
 from tests.real.servers.faults import Answer, Faults
@@ -17,7 +17,7 @@ LOGS = "kubectl -n me logs -l app.kubernetes.io/instance=me -c builder --tail=50
 
 def write_deployment(folder, way):
     (folder / "deploy").mkdir()
-    for path, text in render_settings(Target("", FactSet()), "me", "https://example.net/me", way=way).items():
+    for path, text in render_settings(DeployTarget("", FactSet()), "me", "https://example.net/me", way=way).items():
         (folder / path).write_text(text)
 
 

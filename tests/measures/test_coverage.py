@@ -5,7 +5,7 @@ from math import inf
 
 import pytest
 
-from kubefolio.claims import Verdict, check_claims
+from kubefolio.claims import ClaimResult, check_claims
 from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.base import Bounds, Measure, Unit, Windowed, format_value, take
@@ -16,7 +16,7 @@ from kubefolio.support.problems import Place
 DAY = timedelta(days=1)
 
 
-def judge(value: Windowed, expect: str, unit: Unit = "ratio") -> Verdict:
+def judge(value: Windowed, expect: str, unit: Unit = "ratio") -> ClaimResult:
     taken = take(Measure("it", "It", "", lambda _: value, unit, window="30d"), FactSet())
     claim = Claim("it", "It", Place("claims.yml", 1), "it", expect)
     return check_claims(Ledger((claim,)), {"it": taken})[0]

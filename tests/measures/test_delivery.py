@@ -20,7 +20,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.history import History, State
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.facts.repository import ApplicationHistory, Commit
-from kubefolio.facts.repository import History as GitHistory
+from kubefolio.facts.repository import CommitHistory as GitHistory
 from kubefolio.facts.uptime import clip, minute_of
 from kubefolio.measures import Measurement, measure_all
 from kubefolio.measures.availability import OBJECTIVES

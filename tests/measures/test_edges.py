@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.repository import ApplicationHistory, Commit, History
+from kubefolio.facts.repository import ApplicationHistory, Commit, CommitHistory
 from kubefolio.measures.availability import OBJECTIVES, Day, Outage, Window
 from kubefolio.measures.availability.periods import merge_outages
 from kubefolio.measures.availability.wording import describe_coverage, describe_observed, qualify, qualify_budget
@@ -137,6 +137,6 @@ def test_deployments_count_for_thirty_days():
 def test_lead_time_runs_from_a_commit_to_its_first_deployment_in_the_window(deployments, commit, minutes):
     *times, committed_at = (datetime.fromisoformat(f"2026-{day}T00:00Z") for day in (*deployments, commit))
     history = ApplicationHistory("shop", "argocd", "Application", None, (Commit("", committed_at, ""),))
-    facts = replace(deployed(*times), history=found(History((history,))))
+    facts = replace(deployed(*times), history=found(CommitHistory((history,))))
     value = take(next(one for one in MEASURES if one.id == "delivery.lead_time"), facts).value
     assert (None if isinstance(value, Missing) else value) == minutes

@@ -12,7 +12,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.model.ownership import find_managed_workloads
 from kubefolio.model.platform import platform
 from kubefolio.model.security.pod_groups import list_all_pod_groups
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import try_statements
 from tests.model.manifests import service, thing
 from tests.model.running import owned_by
@@ -92,7 +92,7 @@ def wrap_workloads(text, random):
 
 
 def list_verdicts(objects):
-    world = World(read_objects(objects), SITE)
+    world = PageData(read_objects(objects), SITE)
     ownership = find_managed_workloads(world.facts)
     verdicts = {"enforced": platform(world.facts).enforces_policies}
     verdicts["all in Git"] = None if ownership.undecided else not ownership.unmanaged

@@ -16,7 +16,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.platform import platform
 from kubefolio.model.security.pod_groups import list_all_pod_groups
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import try_statements
 from tests.comparisons import CASES
 from tests.model.manifests import deployment, labels, thing
@@ -68,7 +68,7 @@ def read_cluster(name):
 
 def summarise(facts):
     """Return all measures, and how often each verdict is given."""
-    world = World(facts, SITE)
+    world = PageData(facts, SITE)
     summary = Counter({("enforced", platform(facts).enforces_policies): 1})
     for name, measured in measure_all(facts).items():
         summary[name, None if isinstance(measured.value, Missing) else measured.value, measured.bounds] += 1

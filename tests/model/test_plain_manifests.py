@@ -4,7 +4,7 @@ import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import read_objects
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.delivery.view import build_pages
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
@@ -29,6 +29,6 @@ def test_a_workload_is_compared_with_the_manifest_of_its_namespace_and_name(tmp_
     write(tmp_path, {"apps/basket/all.yaml": dump_documents([manifest])})
     declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
     cluster = read_objects([deployment("shop/basket", "acme/basket:1.5.0")])
-    world = World(replace(cluster, declared_applications=declared))
+    world = PageData(replace(cluster, declared_applications=declared))
     assert [condition.git for condition in world.conditions.values()] == [state]
     assert build_pages(world)[0].view.summary[0] == heading

@@ -11,7 +11,7 @@ from kubefolio.facts.kinship import ALIASED
 from kubefolio.facts.repository import Repository
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, thing
 from tests.model.test_gathering_git import declared, in_git
@@ -168,7 +168,7 @@ def test_labels_are_unique_and_no_private_application_changes_a_public_one(seed)
 
 def test_names_are_shortened_without_gitops_and_after_a_removal():
     names = ["gitea", "grafana", "jellyfin"]
-    world = World(read_objects([deployment(f"tools/orion-tools-{name}", f"{name}/{name}:1.0") for name in names]))
+    world = PageData(read_objects([deployment(f"tools/orion-tools-{name}", f"{name}/{name}:1.0") for name in names]))
     assert [application.short_name for application in world.applications] == names
     assert world.shorten("orion-tools-sonarr") == "sonarr"
     assert world.shorten("orion-tools-old") == "orion-tools-old"

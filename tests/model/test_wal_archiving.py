@@ -6,9 +6,9 @@ import pytest
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.model.applications import applications
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.storage import warn_of_backups
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.backups import find_backups
 from kubefolio.rendering.pages.dependencies.data import list_data
 from tests.model.backup_objects import EBS, barman, database_backup, shop, volume
@@ -24,7 +24,7 @@ def build_world(status="True", *, since=3, ready=1, parameters=None, annotations
     database["status"] = {"readyInstances": ready, "conditions": [condition]}
     database["spec"] = (database["spec"] or {}) | {"postgresql": {"parameters": parameters}}
     database["metadata"]["annotations"] = annotations
-    return World(read_objects([*shop(), *volume(EBS), database, *others]), Site("private", NOW))
+    return PageData(read_objects([*shop(), *volume(EBS), database, *others]), PageOptions("private", NOW))
 
 
 def find_owner(world):

@@ -4,7 +4,7 @@ import pytest
 
 from kubefolio.privacy.coincidences import list_coincidences
 from kubefolio.privacy.known import KnownValue
-from kubefolio.privacy.shipped import read_assets, read_our_text
+from kubefolio.privacy.shipped import list_starter_lines, read_assets, read_our_text
 from tests.privacy import redactor
 
 NAMES = redactor().names
@@ -39,3 +39,7 @@ def test_our_text_is_what_a_page_can_show():
     names = [asset.partition(b"\n")[0] for asset in read_assets()]
     assert b"map.css" in names
     assert any(name.startswith(b"bundle.") for name in names)
+
+
+def test_the_pages_that_init_has_in_its_code_are_ours():
+    assert "description: What runs on the cluster, and who can reach it." in list_starter_lines()

@@ -15,7 +15,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import deployment, service, thing
 from tests.privacy import public, redactor
 from tests.privacy.test_weak_points import argo_cd
@@ -107,7 +107,7 @@ def test_hiding_a_quarter_of_the_demo_changes_no_total_and_no_other_application(
 def test_no_page_names_a_tunnel_that_only_a_hidden_application_runs(image, name):
     on_tailnet = service("loot/loot", type="LoadBalancer", loadBalancerClass="tailscale")
     facts = read_objects([SNAPS, service("snaps/snaps"), deployment("loot/loot", image), on_tailnet])
-    pages = [file for file in render(public(facts, names=HIDE), Site()) if file.path.endswith((".md", ".csv"))]
+    pages = [file for file in render(public(facts, names=HIDE), PageOptions()) if file.path.endswith((".md", ".csv"))]
     assert [page.path for page in pages if name in page.content.lower()] == []
 
 
@@ -115,7 +115,7 @@ def test_no_page_tells_whether_a_hidden_application_is_a_second_tunnel():
     def render_with(image):
         tunnel = deployment("edge/cloudflared", "cloudflare/cloudflared:1")
         facts = read_objects([SNAPS, service("snaps/snaps"), tunnel, deployment("loot/loot", image)])
-        pages = {file.path: file.content for file in render(public(facts, names=HIDE), Site())}
+        pages = {file.path: file.content for file in render(public(facts, names=HIDE), PageOptions())}
         return pages["applications/snaps/index.md"]
 
     assert "may lead to any Service" in render_with("fosrl/newt:1")

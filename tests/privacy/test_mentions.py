@@ -10,7 +10,7 @@ from kubefolio.facts.repository import Readme
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import thing
 from tests.privacy import public, redactor
 from tests.privacy.releases import DOMAIN, read_releases, release
@@ -47,7 +47,7 @@ def decide(*hidden, others="publish"):
 
 
 def read_lists(facts):
-    return [row for key in LISTS for row in read_rows(facts, key, Site(publishes_gaps=True))]
+    return [row for key in LISTS for row in read_rows(facts, key, PageOptions(publishes_gaps=True))]
 
 
 @pytest.mark.parametrize(

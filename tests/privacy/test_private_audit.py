@@ -25,8 +25,8 @@ from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.pipeline.generate import render as render_clusters
 from kubefolio.privacy.decisions import Decisions, _Protection, read_decisions, write_decisions
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import STATEMENTS
 from kubefolio.support.errors import SettingsError
 from tests.engines.sites import SmallSite
@@ -37,7 +37,7 @@ from tests.privacy.audited_cluster import APPLICATIONS, build_cluster, choose_pr
 from tests.privacy.test_weak_points import argo_cd, by_hand, flux
 from tests.rendering.single_cluster import render, render_diagrams
 
-SITE = Site(now=NOW, has_private_audit=True, address="https://docs.example.org/")
+SITE = PageOptions(now=NOW, has_private_audit=True, address="https://docs.example.org/")
 BACKED_UP = parse_ledger("- {id: all, says: All is safe, measure: storage.backed_up, expect: '>= 4'}", "claims.yml")
 
 
@@ -155,7 +155,7 @@ def test_a_claim_about_one_cluster_publishes_nothing_about_another():
 
 
 def test_a_page_that_forgets_to_ask_gets_no_audit():
-    world = World(public(read_example()), SITE)
+    world = PageData(public(read_example()), SITE)
     assert not any(world.storage.of(claim).backups for claim in world.facts.volume_claims.known)
     assert world.scorecard.cause == world.facts.network_policies.value.cause == "withheld"
     assert "scorecard.share" not in world.measured
@@ -168,12 +168,12 @@ def test_a_page_that_forgets_to_ask_gets_no_audit():
 @pytest.mark.slow
 def test_the_demo_loses_its_audit_and_nothing_of_what_runs():
     facts = public(read_example())
-    audited, hidden = (World(facts, site) for site in (Site(), SITE))
+    audited, hidden = (PageData(facts, site) for site in (PageOptions(), SITE))
     assert [(one.name, one.health, one.zone, one.version) for one in audited.applications] == [
         (one.name, one.health, one.zone, one.version) for one in hidden.applications
     ]
     assert len(audited.dependencies.edges) == len(hidden.dependencies.edges)
-    before, after = ("".join(publish([Cluster("", facts)], site).values()) for site in (Site(now=NOW), SITE))
+    before, after = ("".join(publish([Cluster("", facts)], site).values()) for site in (PageOptions(now=NOW), SITE))
     for text in ("Worth knowing", "What to do next", "Whichever node fails", "Completed backups", "publish its audit"):
         assert text in before
         assert text not in after
@@ -181,7 +181,9 @@ def test_the_demo_loses_its_audit_and_nothing_of_what_runs():
 
 def test_the_private_site_keeps_the_audit():
     facts = read_objects(build_cluster(argo_cd, {}))
-    assert render(facts, replace(SITE, edition="private")) == render(facts, Site("private", NOW, address=SITE.address))
+    assert render(facts, replace(SITE, edition="private")) == render(
+        facts, PageOptions("private", NOW, address=SITE.address)
+    )
 
 
 def test_map_has_the_last_backup_only_if_it_covers_all_volumes():

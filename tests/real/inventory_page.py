@@ -8,7 +8,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.rendering.pages.applications.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import U, application, found, managed, owned_by, pod, workload
@@ -43,7 +43,7 @@ def write_inventory(site: Path, count: int) -> Path:
         flux_helm_releases=found(),
         pods=found(*pods),
     )
-    world = World(facts, dataclasses.replace(SITE, edition="private"))
+    world = PageData(facts, dataclasses.replace(SITE, edition="private"))
     page = site / "applications" / "index.html"
     html, made = page.read_text("utf-8"), render_page(build_pages(world)[0], world).sections[0][2]
     start, end = html.index('<section class="kf-in kf-top">'), html.index("</main>")

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import expect
 
 from kubefolio.rendering.pages.applications import view as inventory
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.environments.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.real.conftest import ServeSite
@@ -172,7 +172,7 @@ def test_sorting_by_memory_agrees_with_the_download_and_works_on_a_phone(url, br
 def test_the_filter_finds_an_application_by_each_of_its_namespaces(published_site, tmp_path, serve_site, browser):
     site = tmp_path / "site"
     shutil.copytree(published_site, site)
-    world = World(read_spread_shop())
+    world = PageData(read_spread_shop())
     html = render_page(inventory.build_pages(world)[0], world).sections[0][2]
     file = site / "applications/index.html"
     before, _, after = file.read_text("utf-8").partition('<section class="kf-in kf-top">')

@@ -14,7 +14,7 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.factset import readings
 from kubefolio.measures import CATALOGUE
 from kubefolio.measures.owner import add_owner_measures
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
@@ -243,7 +243,7 @@ class Store:
     def __init__(self, url, catalogue):
         """Ask the queries of usage and of the owner's charts."""
         self.url = url
-        self.site = Site(edition="private", catalogue=catalogue)
+        self.site = PageOptions(edition="private", catalogue=catalogue)
         kinds = ("cluster.", "node.", "pod.", "workload.", "volume.", "container.")
         queries = [query for query in catalogue.queries if query.id.startswith(kinds) and not query.watches]
         queries += [chart.query for chart in catalogue.charts]

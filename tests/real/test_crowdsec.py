@@ -6,8 +6,8 @@ from kubefolio.claims import parse_ledger
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.queries import BLOCKS
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.network import find_blocked_attackers
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
@@ -52,7 +52,9 @@ def url(request, tmp_path_factory):
 
 def read_world(url, cluster):
     source = prometheus.PrometheusSettings(url=url, cluster=cluster)
-    return World(FactSet(**prometheus.read(source, BLOCKS, NOW, ignore)), Site(), parse_ledger(CLAIM, "claims.yml"))
+    return PageData(
+        FactSet(**prometheus.read(source, BLOCKS, NOW, ignore)), PageOptions(), parse_ledger(CLAIM, "claims.yml")
+    )
 
 
 @pytest.mark.parametrize(

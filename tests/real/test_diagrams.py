@@ -11,7 +11,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.rendering.diagram.text import Box, Diagram, write_mermaid
 from kubefolio.rendering.diagram.views import VIEWS, draw_diagram
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.mermaid import LIBRARY, read_mermaid
 from tests.comparisons import CASES
 from tests.engines.sites import SmallSite
@@ -80,7 +80,7 @@ def check_labels(diagrams, browser):
 
 
 def test_mermaid_draws_the_examples_diagrams(browser):
-    world = World(read_snapshot(SNAPSHOT))
+    world = PageData(read_snapshot(SNAPSHOT))
     check_labels([draw_diagram(world, view) for view in VIEWS], browser)
 
 
@@ -101,7 +101,7 @@ def test_awkward_names_stay_text(browser):
 def test_public_repositories_are_drawn_from_git_alone(pattern, least, browser):
     diagrams = []
     for folder in sorted((CASES / "gitops").glob(pattern)):
-        world = World(read(folder))
+        world = PageData(read(folder))
         if not isinstance(world.applications, Missing):  # one has none without its cluster
             diagrams += [draw_diagram(world), draw_diagram(world, names=world.by_name), draw_diagram(world, "stack")]
     assert len(diagrams) >= least

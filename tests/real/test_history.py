@@ -18,8 +18,8 @@ from kubefolio.collect.recording.history import read_history, write_history
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.privacy.aliases import AliasSettings
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.incidents import build_view, parse_incident
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus import PrometheusSettings
@@ -78,7 +78,7 @@ def test_changes_between_two_days_are_in_the_trend_and_the_diff(
 
     before, after = ((one.measures or {})["applications.total"] for one in last.past[1:])
     assert after == int(str(before)) + 1
-    world = World(last.facts, Site(now=NOW, past=last.past))
+    world = PageData(last.facts, PageOptions(now=NOW, past=last.past))
     words, line = world.trends.find(world.measured["applications.total"]) or ("", "")
     assert words == f"up from {before} since 18 Nov"
     assert re.search(r'viewBox="0 0 4 30".* d="M0 \d+h0h1M4 ', line)
@@ -115,7 +115,7 @@ def test_an_outage_lists_the_deployments_before_it(apiserver: ApiServer, stage: 
     )
     facts = read_live(settings_for(apiserver, tmp_path, stage.prometheus_url), stage.now)
     incident = parse_incident("incidents/2026-11-08.md", "incidents/2026-11-08/", {"title": "The night"})
-    view = build_view(World(facts, Site(now=stage.now)), incident, incident.front)
+    view = build_view(PageData(facts, PageOptions(now=stage.now)), incident, incident.front)
     told = [(row.label, one.text) for row in view.rows for one in row.seen]
     assert told == [
         ("8 Nov, 01:30", "Deployed 8888888: front-door."),

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from benchmarks.facts import read_objects
 from kubefolio.claims import parse_ledger
 from kubefolio.measures import load_catalogue
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
 from tests.model.manifests import deployment, labels, thing
@@ -72,7 +72,7 @@ def judge(facts, catalogue, claim):
     ledger = parse_ledger(
         json.dumps([{"id": "claim", "says": "so", "measure": measure, "expect": expect}]), "claims.yml"
     )
-    return World(facts, Site(catalogue=catalogue), ledger).verdicts[0].outcome
+    return PageData(facts, PageOptions(catalogue=catalogue), ledger).verdicts[0].outcome
 
 
 SENTENCES = {

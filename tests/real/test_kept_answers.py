@@ -15,7 +15,7 @@ from kubefolio.measures import CATALOGUE
 from kubefolio.sources import prometheus
 from kubefolio.sources.prometheus.present import ask_until_now
 from kubefolio.sources.prometheus.restarts import ask_for_restarts
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.monitoring import DAY, HOUR, NOW, running_front, series
@@ -79,7 +79,9 @@ def test_a_reading_leaves_no_connection_open(urls):
 @pytest.mark.parametrize("hours", [4, 24])
 def test_the_shorter_parts_of_a_large_cluster_give_the_same_result(urls, hours):
     connection = prometheus.connect(prometheus.PrometheusSettings(url=urls[0]))
-    stores = [Store(connection, NOW - timedelta(minutes=137), longest_part_s=seconds) for seconds in (0, hours * 3600)]
+    stores = [
+        MetricStore(connection, NOW - timedelta(minutes=137), longest_part_s=seconds) for seconds in (0, hours * 3600)
+    ]
     for name, ask in {"container.restarts": ask_for_restarts, "workload.restarts": ask_until_now}.items():
         whole, joined = (ask(store, CATALOGUE.by_id[name]).known for store in stores)
         assert whole == joined != ()
@@ -87,7 +89,7 @@ def test_the_shorter_parts_of_a_large_cluster_give_the_same_result(urls, hours):
 
 def test_a_young_pod_has_its_latest_restarts_before_the_first_scrape_of_a_day(urls):
     connection = prometheus.connect(prometheus.PrometheusSettings(url=urls[0]))
-    store = Store(connection, NOW.replace(hour=0, second=5), longest_part_s=86400)
+    store = MetricStore(connection, NOW.replace(hour=0, second=5), longest_part_s=86400)
     counters = [dict(line.labels) for line in ask_for_restarts(store, CATALOGUE.by_id["container.restarts"]).known]
     assert {labels["reason"] for labels in counters if labels.get("namespace") == "young"} == {"highest", "latest"}
 

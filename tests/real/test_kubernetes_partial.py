@@ -18,8 +18,8 @@ from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.redact import Redactor
-from kubefolio.rendering.components.notice import Site, build_notices
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions, build_notices
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.delivery import view as delivery
 from tests.real.conftest import pod
 from tests.real.reading import look
@@ -102,7 +102,7 @@ def test_the_view_role_gets_applications_without_the_kinds_of_argo_cd(login):
     facts = read(login("viewer"))
     assert facts.argocd_applications.is_forbidden
     assert {OWN, SHARED, FOREIGN} <= {application.name for application in applications(facts)}
-    assert "a part of the cluster" in build_notices(facts, Site())[0]
+    assert "a part of the cluster" in build_notices(facts, PageOptions())[0]
 
 
 @pytest.mark.parametrize("expect", ["== 1", "== 3"])
@@ -123,7 +123,7 @@ def test_the_history_does_not_take_a_part_for_the_whole(own_part):
 
 
 def test_a_part_does_not_show_that_nothing_comes_from_git(own_part):
-    (page,) = delivery.build_pages(World(own_part, Site()))
+    (page,) = delivery.build_pages(PageData(own_part, PageOptions()))
     assert "Argo CD and Flux weren't read" in repr(page.view)
 
 
@@ -150,7 +150,7 @@ def test_the_public_site_says_that_it_is_a_part_without_naming_it(own_part):
     public = decode_snapshot(snapshot)
     assert b"bakery" not in snapshot
     assert public.deployments.gap(public.deployments.known[0].namespace) is None
-    assert "a part of the cluster" in build_notices(public, Site())[0]
+    assert "a part of the cluster" in build_notices(public, PageOptions())[0]
 
 
 def test_doctor_does_not_count_forbidden_nodes(login, tmp_path, monkeypatch):

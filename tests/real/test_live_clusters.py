@@ -16,7 +16,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.model.stack import GROUPS, recognise_stack
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.cli.writers.test_starter import build
 from tests.comparisons import CASES
@@ -76,7 +76,7 @@ def _cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
         load_objects(server, read_objects(DUMPS[name]))
         settings = KubernetesSettings(kubeconfig=str(server.kubeconfig))
         facts = read_live(Settings(sources=SourcesSettings(kubernetes=settings)), NOW)
-        pages = {f.path: seen(f.content).text for f in render(facts, Site(now=NOW)) if f.path.endswith(".md")}
+        pages = {f.path: seen(f.content).text for f in render(facts, PageOptions(now=NOW)) if f.path.endswith(".md")}
         kinds = ("nodes", "pods", "serviceaccounts", "daemonsets", "storageclasses")
         listed = {kind: server.kubectl("get", kind, "-A", "-o", "name").split() for kind in kinds}
         yield name, Cluster(facts, pages, {kind: len(names) for kind, names in listed.items()})

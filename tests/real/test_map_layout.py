@@ -5,7 +5,7 @@ from importlib.resources import files
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map import draw_map
 from tests.model.backup_objects import shop, volume
 from tests.model.manifests import deployment, service, thing
@@ -25,7 +25,7 @@ def test_icons_fit_into_volumes_and_entrances_are_equally_high(browser, width):
     agent = deployment("agent/agent")
     agent["spec"]["template"]["spec"]["hostNetwork"] = True
     facts = read_objects([TRAEFIK, TUNNEL, ingress_route(), service("shop/shop"), agent, *shop(), *volume()])
-    html = draw_map(World(facts, SITE), "index.md")
+    html = draw_map(PageData(facts, SITE), "index.md")
     with browser.page() as page:
         page.set_viewport_size({"width": width, "height": 900})
         page.set_content(
@@ -47,7 +47,7 @@ def test_volumes_have_their_whole_names_and_sizes(browser, width, sizes):
         workload["spec"]["template"]["spec"]["volumes"] = [{"name": "a", "persistentVolumeClaim": {"claimName": "a"}}]
         status = {"phase": "Bound", "capacity": {"storage": f"{size}Gi"}}
         objects += [workload, thing("v1", "PersistentVolumeClaim", f"{name}/a", {}, status=status)]
-    html = draw_map(World(read_objects(objects), SITE), "index.md")
+    html = draw_map(PageData(read_objects(objects), SITE), "index.md")
     with browser.page() as page:
         page.set_viewport_size({"width": width, "height": 900})
         page.set_content(f"<style>:root {{ font: 20px sans-serif }} {STYLES}</style>{html}")

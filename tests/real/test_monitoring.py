@@ -19,10 +19,10 @@ from kubefolio.facts.uptime import time_of
 from kubefolio.measures import QUERIES, Catalogue, measure_all, power
 from kubefolio.measures.availability import OBJECTIVES, Objective
 from kubefolio.measures.promql import BY_ID, latest
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.uptime import describe_uptime
 from kubefolio.rendering.pages.badges.files import build_files
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.reliability.view import build_pages
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import Severity, ignore
@@ -120,7 +120,7 @@ def read(url, name, queries, probes=(), **known):
 
 def list_verdicts(facts):
     """Return what the heading, the page's row, the badge and the claim say about the API."""
-    world = World(facts, Site(badges=("api.availability.30d",)), parse_ledger(CLAIM, "claims.yml"))
+    world = PageData(facts, PageOptions(badges=("api.availability.30d",)), parse_ledger(CLAIM, "claims.yml"))
     page = build_pages(world)[0].view
     badge = json.loads(build_files(world)[0].content)
     return (
@@ -153,7 +153,7 @@ def test_heading_badge_and_claim_agree(url, cluster, heading, verdicts):
 
 
 def test_minutes_without_data_count_against_what_is_left(url):
-    world = World(read(url, "away", API.queries))
+    world = PageData(read(url, "away", API.queries))
     budget = build_pages(world)[0].view.budgets[-1]
     assert (budget.verdict, budget.left) == ("good", "3\u00a0min")
     assert world.measured["api.error_budget.30d"].text == "at most 43.2\u00a0min with no data for 40\u00a0min"
@@ -179,7 +179,7 @@ def test_a_private_site_records_only_its_uptime(settings, front):
 
 def test_an_application_has_the_uptime_of_its_host(url, settings):
     facts = make_public(settings, read(url, "blackbox", PROBES.queries, cluster=CLUSTER)).facts
-    world = World(facts)
+    world = PageData(facts)
     sentences = [describe_uptime(world, application) for application in world.applications]
     assert list(filter(None, sentences)) == ["Up 75% in the first 2 days on record."]
 

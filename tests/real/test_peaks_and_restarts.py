@@ -11,9 +11,9 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, known_answer
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.applications.record import find_record
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
 from tests.real.conftest import skip_or_fail_without_server
@@ -25,7 +25,7 @@ from tests.rendering.pages.measured import GIB, MIB, container, list_objects, sh
 from tests.rendering.pages.rendered import read_rows, read_texts
 from tests.rendering.pages.test_metrics import node, show
 
-SITE = Site(edition="private")
+SITE = PageOptions(edition="private")
 ALWAYS = 8 * DAY
 OLD = 20 * DAY
 SEEDED = Random(107)  # noqa: S311 - it only places the peaks
@@ -197,7 +197,7 @@ def test_without_prometheus_restarts_are_those_of_kubectl():
 
 
 def test_an_owners_page_gets_no_lower_count_without_prometheus(url):
-    worlds = [World(read(source, RESTARTS["sidecar"][0]), SITE) for source in (url, "")]
+    worlds = [PageData(read(source, RESTARTS["sidecar"][0]), SITE) for source in (url, "")]
     measured, unmeasured = (find_record(world, *world.by_name["sidecar"]).restarts for world in worlds)
     assert measured == 13
     assert isinstance(unmeasured, Missing)

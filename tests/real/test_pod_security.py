@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.model.manifests import thing
 from tests.real.servers.errors import ApiError
 from tests.real.servers.process import wait_until
@@ -62,7 +62,7 @@ def ask_admission(server, level, spec):
 
 
 def fails(check, spec):
-    world = World(read_objects([thing("apps/v1", "Deployment", "shop/shop", {"template": {"spec": spec}})]), SITE)
+    world = PageData(read_objects([thing("apps/v1", "Deployment", "shop/shop", {"template": {"spec": spec}})]), SITE)
     (application,) = world.application_pages
     return world.score(application).findings[check].outcome == "fail"
 

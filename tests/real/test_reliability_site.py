@@ -27,7 +27,7 @@ from kubefolio.facts.metrics import Query
 from kubefolio.measures import CATALOGUE, load_catalogue
 from kubefolio.measures.availability import OBJECTIVES, Objective, list_days
 from kubefolio.measures.base import describe_minutes, format_value
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.sources.prometheus import PrometheusSettings
 from tests.real.conftest import StartFaultyHttp
 from tests.real.servers import faults
@@ -69,7 +69,7 @@ class Built:
 def look(url: str, **settings: Any) -> Built:  # any setting
     source = PrometheusSettings(url=url, **settings)
     facts = read_live(Settings(sources=SourcesSettings(prometheus=source)), NOW)
-    return Built(url, facts, {file.path: file.content for file in render(facts, Site(now=NOW))})
+    return Built(url, facts, {file.path: file.content for file in render(facts, PageOptions(now=NOW))})
 
 
 @pytest.fixture(scope="module", name="built")
@@ -263,7 +263,7 @@ def test_custom_measures_match_promtool_on_all_pages(built: Built, tmp_path: Pat
     measure, (chart,) = catalogue.measures[-1], catalogue.charts
     settings = Settings(sources=SourcesSettings(prometheus=PrometheusSettings(url=built.url)), measures=str(file))
     facts = read_live(settings, NOW, Wanted(catalogue))
-    tree = render(facts, Site(now=NOW, catalogue=catalogue), parse_ledger(CLAIMS, "claims.yml"))
+    tree = render(facts, PageOptions(now=NOW, catalogue=catalogue), parse_ledger(CLAIMS, "claims.yml"))
     mine = Built(built.url, facts, {one.path: one.content for one in tree})
 
     assert measure.query

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.measures import load_catalogue
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import Profile
 from kubefolio.support.language import tr_known, use_language
@@ -182,7 +182,7 @@ LINE = "<li>Moved 60 services to Kubernetes, one team at a time, on weekdays, an
 
 def test_the_cv_length_warning_matches_the_printed_page(site: Path, browser: Browser) -> None:
     profile = Profile(name="Robin", role="Engineer", email="robin@example.net", cv="cv.md")
-    portfolio = Portfolio(World(scenario("healthy"), SITE), profile, (), "Robin")
+    portfolio = Portfolio(PageData(scenario("healthy"), SITE), profile, (), "Robin")
 
     def lay_out(lines: int) -> tuple[str, bool]:
         warnings = []

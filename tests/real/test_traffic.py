@@ -22,7 +22,7 @@ from kubefolio.measures import CATALOGUE, measure_on_demand
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
 from kubefolio.rendering.pages import application, metrics
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.templating import render_template
 from kubefolio.sources import prometheus
 from kubefolio.support.problems import ignore
@@ -183,7 +183,7 @@ def test_envoy_gateway_has_requests_and_times_but_no_errors(server):
 
 
 def test_pages_show_the_figures_and_say_which_one_is_not_measured(server):
-    world = World(collect(server.url, cluster="envoy"))
+    world = PageData(collect(server.url, cluster="envoy"))
     pages = {page.address: page for page in (*metrics.build_pages(world), *application.build_pages(world))}
     with_traffic = {address: page for address, page in pages.items() if page.view.traffic}
     assert set(with_traffic) == {"metrics/", "applications/api/"}

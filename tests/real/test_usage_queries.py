@@ -7,8 +7,8 @@ from kubefolio.cli.advice.metrics import examine_prometheus
 from kubefolio.collect.read import read_example
 from kubefolio.measures import QUERIES
 from kubefolio.measures.promql import BY_ID, answer
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.metrics.view import build_pages
 from kubefolio.sources import prometheus
@@ -74,7 +74,7 @@ def clusters(request, tmp_path_factory):
 
 
 def show(facts, edition="public"):
-    world = World(facts, Site(edition=edition))
+    world = PageData(facts, PageOptions(edition=edition))
     return render_page(build_pages(world)[0], world).content
 
 

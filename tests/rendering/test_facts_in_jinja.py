@@ -21,7 +21,7 @@ from kubefolio.engines.mkdocs.markdown_copy import convert_prose
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.prose import Printed
 from kubefolio.rendering.macros.jinja_extension import FactsExtension
 from kubefolio.rendering.macros.variables import list_filters, wrap_facts
@@ -270,7 +270,7 @@ def test_what_was_not_read_is_never_empty_or_zero(use):
 def test_unread_hosts_and_images_are_never_empty(field, kinds):
     def print_lists(facts):
         template = OURS.from_string("{% for app in facts.applications %}<{{ app[field] | sort | join }}>{% endfor %}")
-        return template.render(facts=wrap_facts(Cluster("", facts), Site(), str), field=field)
+        return template.render(facts=wrap_facts(Cluster("", facts), PageOptions(), str), field=field)
 
     assert "not measured" not in print_lists(scenario("healthy"))
     unread = print_lists(without(scenario("healthy"), *kinds))

@@ -17,7 +17,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.past.history import History, State
 from kubefolio.model.applications import Application, list_with_apart
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.scenarios.healthy import build_healthy
 from tests.scenarios.hostile import build_hostile, build_hostile_reasons
 from tests.scenarios.moments import BUILD, NOW
@@ -40,7 +40,7 @@ PAST = History(
     )
 )
 """Two recorded states, with an upgrade without downtime."""
-SITE = Site(now=BUILD, past=PAST)
+SITE = PageOptions(now=BUILD, past=PAST)
 """The public site, built five minutes after the facts were collected."""
 
 LEDGER = parse_ledger((Path(__file__).parent / "claims.yml").read_text("utf-8"), "claims.yml")

@@ -10,7 +10,7 @@ import msgspec
 from kubefolio.facts import routing
 from kubefolio.facts.base import Reading
 from kubefolio.facts.cluster import Namespace, NodeUsage, PodUsage, ServerVersion
-from kubefolio.facts.delivery import ApplicationSet, Deployed, FluxSource, Project
+from kubefolio.facts.delivery import ApplicationSet, AppProject, Deployed, FluxSource
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.facts.network import (
@@ -29,12 +29,12 @@ from kubefolio.facts.repository import (
     ApplicationHistory,
     Chart,
     Commit,
+    CommitHistory,
     DeclaredApplication,
     DeclaredApplicationSet,
     DeclaredDocument,
     DeclaredSource,
     DocumentProblem,
-    History,
     Repository,
     WaveStep,
 )
@@ -154,7 +154,7 @@ def _delivery() -> Fields:
             application("web", WEB_OBJECTS, history=history, owner=U("apps"), sync_wave=2),
         ),
         "application_sets": found(ApplicationSet(U("argocd"), U("apps"), (U("web"),), False)),
-        "projects": found(Project(U("argocd"), U("default"))),
+        "projects": found(AppProject(U("argocd"), U("default"))),
         "flux_helm_repositories": found(),
         "flux_oci_repositories": found(),
         "flux_git_repositories": found(
@@ -191,7 +191,7 @@ def _repository() -> Fields:
         "retired_applications": (),
         "application_versions": (),
         "delivery_steps": (WaveStep(U("Application/root"), 0, U("wave 2"), (U("web"),)),),
-        "history": (History((changes,)),),
+        "history": (CommitHistory((changes,)),),
         "documents": (DeclaredDocument(U("bootstrap/web.yaml"), 3, U("Application"), U(""), U("web")),),
         "document_problems": (DocumentProblem(U("apps/x.yaml"), 7, "template", U("holds a Go template")),),
     }

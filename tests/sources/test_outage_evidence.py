@@ -9,8 +9,8 @@ from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.uptime import DAY_MIN, Span, Uptime, count_observed, time_of
 from kubefolio.measures.availability import list_outages
 from kubefolio.model.zones import locate, state_exposure
-from kubefolio.sources.prometheus.catch_up import Growth, close_gaps
-from kubefolio.sources.prometheus.left_out import LeftOut
+from kubefolio.sources.prometheus.catch_up import CountedRequests, close_gaps
+from kubefolio.sources.prometheus.left_out import UnprobedHosts
 from kubefolio.sources.prometheus.probes import PublicServices
 from kubefolio.sources.prometheus.services import Roster
 from tests.measures.test_timeline import PROBES, with_uptime
@@ -39,16 +39,16 @@ def find_services(*applications, patterns=()):
 @pytest.mark.parametrize(
     ("during", "usual", "up_min", "down_min"),
     [
-        (Growth(1000), Growth(1000), 480, 0),
-        (Growth(500), Growth(1000), 240, 0),
-        (Growth(1000, 500, 500), Growth(1000), 240, 240),
-        (Growth(1000, 500, 0), Growth(1000), 240, 0),  # clients gave up
-        (Growth(1000, 60, 60), Growth(1000, 60, 60), 480, 0),
-        (Growth(100), Growth(0), 5, 0),  # a burst
-        (Growth(20), Growth(20), 100, 0),
-        (Growth(1000), Growth(1480, checks=480), 480, 0),
-        (Growth(0), Growth(1000), 0, 0),
-        (None, Growth(1000), 0, 0),  # the gateway restarted
+        (CountedRequests(1000), CountedRequests(1000), 480, 0),
+        (CountedRequests(500), CountedRequests(1000), 240, 0),
+        (CountedRequests(1000, 500, 500), CountedRequests(1000), 240, 240),
+        (CountedRequests(1000, 500, 0), CountedRequests(1000), 240, 0),  # clients gave up
+        (CountedRequests(1000, 60, 60), CountedRequests(1000, 60, 60), 480, 0),
+        (CountedRequests(100), CountedRequests(0), 5, 0),  # a burst
+        (CountedRequests(20), CountedRequests(20), 100, 0),
+        (CountedRequests(1000), CountedRequests(1480, checks=480), 480, 0),
+        (CountedRequests(0), CountedRequests(1000), 0, 0),
+        (None, CountedRequests(1000), 0, 0),  # the gateway restarted
     ],
 )
 def test_requests_close_a_gap_as_far_as_they_were_as_usual(during, usual, up_min, down_min):
@@ -60,7 +60,12 @@ def test_requests_close_a_gap_as_far_as_they_were_as_usual(during, usual, up_min
 
 def test_errors_on_one_earlier_day_are_not_usual():
     timeline = (Span(START, GAP.start, 1), Span(GAP.stop, MONTH.stop, 1))
-    by_age = [Growth(1000, 400, 400), Growth(900), Growth(950, 400, 400), *[Growth(1000)] * 3]
+    by_age = [
+        CountedRequests(1000, 400, 400),
+        CountedRequests(900),
+        CountedRequests(950, 400, 400),
+        *[CountedRequests(1000)] * 3,
+    ]
     closed = close_gaps(timeline, MONTH, lambda start, _end: by_age[(GAP.start - start) // DAY_MIN])
     assert sum(span.down_min for span in closed) == pytest.approx(192)
 
@@ -69,14 +74,14 @@ def test_errors_on_one_earlier_day_are_not_usual():
     ("second", "first", "is_down"), [("wiki", START, True), ("wiki", GAP.stop, False), ("blog", START, False)]
 )
 def test_a_host_without_a_probe_was_down_with_the_others_only_if_several_services_were_probed(second, first, is_down):
-    left_out = LeftOut(find_services(*map(list_application, ("blog", "wiki", "shop"))), Memory(), "probes", MONTH)
+    left_out = UnprobedHosts(find_services(*map(list_application, ("blog", "wiki", "shop"))), Memory(), "probes", MONTH)
     left_out.select([(START, ["blog.example.org"]), (first, [f"{second}.example.org"])])
     left_out.add_general((Span(GAP.start, GAP.stop, 0),))
     assert any(host.host == "shop.example.org" for host in left_out.list_hosts()) is is_down
 
 
 def lower(services):
-    left_out = LeftOut(services, Memory(), "probes", MONTH)
+    left_out = UnprobedHosts(services, Memory(), "probes", MONTH)
     left_out.select([(START, ["blog.example.org"])])
     down = dict.fromkeys(left_out.hosts.values(), ()) | {"shop.example.org": (Span(GAP.start, GAP.stop, 0),)}
     left_out.observe(down, {})

@@ -18,7 +18,7 @@ from kubefolio.model.lookup import Index, find_named, is_short, spell_alone
 from kubefolio.privacy.aliases import KEY, if_public, is_hidden
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.rendering.components.links import CLUSTERS
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.terminal import is_owners_terminal
 
@@ -59,8 +59,8 @@ class ApplicationNames:
         self._has_withheld = False
 
     @cached_property
-    def _worlds(self) -> dict[str, World]:
-        return {cluster.name: World(cluster.facts) for cluster in self._edition.clusters}
+    def _data_by_cluster(self) -> dict[str, PageData]:
+        return {cluster.name: PageData(cluster.facts) for cluster in self._edition.clusters}
 
     @cached_property
     def filter(self) -> NameFilter:
@@ -111,7 +111,7 @@ class ApplicationNames:
         for cluster, spelling in self._spell(written, withholds_shared=withholds_shared).items():
             root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
             for application in self._get_index(cluster).get(spelling, ()):
-                address = self._worlds[cluster].application_pages[application]
+                address = self._data_by_cluster[cluster].application_pages[application]
                 pages.append(NamedPage(f"{root}{address}index.md", cluster, application))
         return pages
 
@@ -121,7 +121,7 @@ class ApplicationNames:
 
     def needs_key(self, written: str) -> bool:
         """Return whether only the alias key keeps a note with this name off a published application's page."""
-        if len(self._worlds) == 1:  # its snapshot says so itself
+        if len(self._data_by_cluster) == 1:  # its snapshot says so itself
             return False
         shown = {page.application for page in self.find_for_note(written)}
         without_key = ApplicationNames(replace(self._edition, names=None), self._prefix, self._subject)

@@ -8,7 +8,7 @@ from msgspec import structs
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.collect.edition import Edition
 from kubefolio.config.project import Project
-from kubefolio.privacy.findings import Leak, Mention
+from kubefolio.privacy.findings import Leak, PrivateMention
 from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
 from kubefolio.support.problems import Place
@@ -17,7 +17,7 @@ HAS_UNAPPROVED = "has a name that generated pages keep private"
 TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"
 
 
-def find_mentions(project: Project, known: Collection[KnownValue], names: Names) -> list[Mention]:
+def find_mentions(project: Project, known: Collection[KnownValue], names: Names) -> list[PrivateMention]:
     """Return each line and path of the owner's published files that has one of these names."""
     index = KnownIndex(known)
     mentions = []
@@ -25,7 +25,7 @@ def find_mentions(project: Project, known: Collection[KnownValue], names: Names)
         for number, line in enumerate((path_words, *text.split("\n"))):
             for name in sorted({value.value for value, _, _ in index.find(line.encode(errors="replace").lower())}):
                 entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
-                mentions.append(Mention(name, Place(file, number), " ".join(line.split()), entry))
+                mentions.append(PrivateMention(name, Place(file, number), " ".join(line.split()), entry))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
 
 
@@ -48,7 +48,7 @@ def describe_mention(name: str, file: str, line: str) -> str:
     return f"{name} in {file}: {line}"
 
 
-def split_by_mention(leaks: Iterable[Leak], mentions: Collection[Mention]) -> Iterator[Leak]:
+def split_by_mention(leaks: Iterable[Leak], mentions: Collection[PrivateMention]) -> Iterator[Leak]:
     """Yield the leaks, and in place of a name's, one that the owner can accept for each line with that name."""
     for leak in leaks:
         own = [mention for mention in mentions if mention.name == leak.value and leak.kinds == {"name"}]

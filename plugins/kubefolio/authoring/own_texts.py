@@ -23,7 +23,7 @@ from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
-from kubefolio.privacy.shipped import list_scaffolded_lines, read_starter
+from kubefolio.privacy.shipped import list_starter_lines, read_starter
 from kubefolio.privacy.tracing import OwnFiles
 from kubefolio.support.page_text import FRONT_MATTER, blank_code, blank_todos
 from kubefolio.support.text import to_text
@@ -141,7 +141,7 @@ def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str
 
 def _blank_starter(file: str, text: str) -> str:
     ours = {line.strip() for line in read_starter().get(file, "").splitlines()}
-    ours |= list_scaffolded_lines()
+    ours |= list_starter_lines()
     return "\n".join("" if line.strip() in ours else line for line in text.split("\n"))
 
 

@@ -15,7 +15,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.applications import Application
 from kubefolio.model.reference import LISTINGS
 from kubefolio.privacy.aliases import if_public, is_hidden
-from kubefolio.rendering.pages.base import World, world_of
+from kubefolio.rendering.pages.base import PageData, page_data_of
 from kubefolio.rendering.reference.application import frame_tables, render_own_rows, render_place
 from kubefolio.rendering.reference.named_kinds import is_unread
 from kubefolio.rendering.reference.shown import has_lists, list_listings, list_titles, open_lists
@@ -41,11 +41,11 @@ class ReferenceBlocks:
         self._report = report
 
     @cached_property
-    def _worlds(self) -> Mapping[str, World]:
+    def _data_by_cluster(self) -> Mapping[str, PageData]:
         """The data of each cluster, beginning with the portfolio's."""
         measured = self._measured
         clusters = {cluster.name: cluster for cluster in (measured.subject, *measured.edition.clusters)}
-        return {name: world_of(cluster, measured.site, NO_CLAIMS, {}) for name, cluster in clusters.items()}
+        return {name: page_data_of(cluster, measured.site, NO_CLAIMS, {}) for name, cluster in clusters.items()}
 
     def render(self, block: str, options: Mapping[str, object], page: str, report: ReportProblems) -> Markup:
         """Return a block for the page at this URL, or raise PageError if no cluster could answer its options."""
@@ -65,22 +65,22 @@ class ReferenceBlocks:
             _check_known("column", columns, list_titles(block))
         elif not names:
             raise PageError('it needs a name, as in portfolio("application", name="wiki")')
-        world = self._choose_world(str(options.get("cluster") or ""), names, block)
+        page_data = self._choose_cluster(str(options.get("cluster") or ""), names, block)
         if is_kind:
-            columns = self._choose_columns(world, block, columns, report)
-        elif not has_lists(world):
+            columns = self._choose_columns(page_data, block, columns, report)
+        elif not has_lists(page_data):
             self._report([Problem(Severity.ADVICE, _HOW_TO_PUBLISH)])
-        with use_language(world.site.language):
-            if names and isinstance(world.applications, Missing):
+        with use_language(page_data.site.language):
+            if names and isinstance(page_data.applications, Missing):
                 return frame_tables((), [tr("The applications couldn't be read.")])
-            chosen = self._find_applications(world, names, report)
-            unknown = list(self._describe_unknown(world, names, namespaces)) if world.site.is_private else []
-            namespaces = [self._find_namespace(world, namespace, report) for namespace in namespaces]
+            chosen = self._find_applications(page_data, names, report)
+            unknown = list(self._describe_unknown(page_data, names, namespaces)) if page_data.site.is_private else []
+            namespaces = [self._find_namespace(page_data, namespace, report) for namespace in namespaces]
             if is_list:
                 of = chosen if names else None
-                return _render_list(world, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
+                return _render_list(page_data, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
             chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
-            return _render_applications(world, chosen, page, unknown)
+            return _render_applications(page_data, chosen, page, unknown)
 
     def _check_kind(self, name: str) -> None:
         kinds = self._measured.catalogue.kinds
@@ -88,11 +88,13 @@ class ReferenceBlocks:
             problem = suggest("kind", name, kinds)
             raise PageError(problem if problem.endswith("?") else f"{problem}. Add it to 'kinds' in mkdocs.yml")
 
-    def _choose_columns(self, world: World, key: str, columns: Sequence[str], report: ReportProblems) -> list[str]:
+    def _choose_columns(
+        self, page_data: PageData, key: str, columns: Sequence[str], report: ReportProblems
+    ) -> list[str]:
         """Return those of the columns that a named kind has. An upgrade of its CRD may remove one, which only warns."""
-        listings = list_listings(world)
+        listings = list_listings(page_data)
         if key not in listings:
-            if not world.site.is_private:
+            if not page_data.site.is_private:
                 self._report([Problem(Severity.ADVICE, _NEVER_PUBLIC)])
             return []
         kind = listings[key].named_kind
@@ -107,52 +109,56 @@ class ReferenceBlocks:
 
     def render_unknown(self, names: Sequence[str]) -> Markup:
         """Return the private site's note for another block, which leaves out the applications that no cluster has."""
-        world = self._choose_world("", names)
-        if not world.site.is_private or isinstance(world.applications, Missing):
+        page_data = self._choose_cluster("", names)
+        if not page_data.site.is_private or isinstance(page_data.applications, Missing):
             return Markup()
         unknown = [name for name in names if not self._names.find(name)]
-        with use_language(world.site.language):
-            return frame_tables((), self._describe_unknown(world, unknown, ()))
+        with use_language(page_data.site.language):
+            return frame_tables((), self._describe_unknown(page_data, unknown, ()))
 
-    def _describe_unknown(self, world: World, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
+    def _describe_unknown(self, page_data: PageData, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
         """Yield the sentences about the names that a cluster lacks. They may be private."""
-        index = self._measured.edition.spellers[world.site.cluster].index
+        index = self._measured.edition.spellers[page_data.site.cluster].index
         for name in names:
-            if not self._names.find(name, world.site.cluster):
+            if not self._names.find(name, page_data.site.cluster):
                 yield tr("The application “{name}” is unknown.", name=name)
                 if likely := self._names.filter.guess_application(name, index):
                     yield tr("It may now be called “{name}”.", name=likely)
         for namespace in namespaces:
-            if self._is_wrong_namespace(world, namespace):
+            if self._is_wrong_namespace(page_data, namespace):
                 yield tr("The namespace “{name}” is unknown.", name=namespace)
 
-    def _choose_world(self, cluster: str, applications: Sequence[str], block: str = "") -> World:
+    def _choose_cluster(self, cluster: str, applications: Sequence[str], block: str = "") -> PageData:
         """Return the cluster of this name; else the first one that has one of the applications, or the block's list."""
-        if cluster and "" in self._worlds:
+        if cluster and "" in self._data_by_cluster:
             raise PageError(f"unknown cluster '{cluster}'. Remove it: this site has only one")
         if cluster:
-            _check_known("cluster", [cluster], self._worlds)
-            return self._worlds[cluster]
+            _check_known("cluster", [cluster], self._data_by_cluster)
+            return self._data_by_cluster[cluster]
         homes = {page.cluster for name in applications for page in self._names.find(name)}
-        homes = homes or {name for name, world in self._worlds.items() if block in list_listings(world)}
-        first = next((name for name in self._worlds if name in homes), self._measured.subject.name)
-        return self._worlds[first]
+        homes = homes or {
+            name for name, page_data in self._data_by_cluster.items() if block in list_listings(page_data)
+        }
+        first = next((name for name in self._data_by_cluster if name in homes), self._measured.subject.name)
+        return self._data_by_cluster[first]
 
-    def _find_applications(self, world: World, names: Sequence[str], report: ReportProblems) -> list[Application]:
+    def _find_applications(
+        self, page_data: PageData, names: Sequence[str], report: ReportProblems
+    ) -> list[Application]:
         """Return a cluster's applications with these names, and warn of each name that's wrong."""
-        speller = self._measured.edition.spellers[world.site.cluster]
+        speller = self._measured.edition.spellers[page_data.site.cluster]
         chosen: list[Application] = []
         for name in names:
-            chosen += world.by_name.get(speller.refer(name), ())
-            if problem := self._names.judge(name, world.site.cluster):
+            chosen += page_data.by_name.get(speller.refer(name), ())
+            if problem := self._names.judge(name, page_data.site.cluster):
                 report([problem])
         return chosen
 
-    def _find_namespace(self, world: World, written: str, report: ReportProblems) -> str:
+    def _find_namespace(self, page_data: PageData, written: str, report: ReportProblems) -> str:
         """Return a namespace as this edition has it, and warn if it's neither known nor hidden."""
-        speller = self._measured.edition.spellers[world.site.cluster]
-        known = _list_namespaces(world)
-        if self._is_wrong_namespace(world, written):
+        speller = self._measured.edition.spellers[page_data.site.cluster]
+        known = _list_namespaces(page_data)
+        if self._is_wrong_namespace(page_data, written):
             masked = self._names.filter.mask(written)
             likely = find_closest(masked, filter(if_public, known))
             remedy = f"Did you mean '{likely}'?" if likely else "Correct it, or remove the block"
@@ -160,15 +166,15 @@ class ReferenceBlocks:
             report([Problem(Severity.FAULT, text, remedy=remedy, cause="unknown-name", subject=masked)])
         return speller.refer_to_namespace(written, known)
 
-    def _is_wrong_namespace(self, world: World, written: str) -> bool:
-        speller = self._measured.edition.spellers[world.site.cluster]
-        known = _list_namespaces(world)
+    def _is_wrong_namespace(self, page_data: PageData, written: str) -> bool:
+        speller = self._measured.edition.spellers[page_data.site.cluster]
+        known = _list_namespaces(page_data)
         namespace = speller.refer_to_namespace(written, known)
         return bool(known) and speller.cluster.has_real_names and namespace not in known and not is_hidden(namespace)
 
     def lacks_namespace(self, written: str) -> bool:
         """Return whether no cluster has a namespace. Only a build that read all real names can tell."""
-        return all(self._is_wrong_namespace(world, written) for world in self._worlds.values())
+        return all(self._is_wrong_namespace(page_data, written) for page_data in self._data_by_cluster.values())
 
 
 def _split(option: object) -> list[str]:
@@ -185,24 +191,26 @@ def _check_known(kind: str, names: Iterable[str], known: Collection[str]) -> Non
             raise PageError(problem if problem.endswith("?") else f"{problem}. Choose one of: {', '.join(known)}")
 
 
-def _list_namespaces(world: World) -> set[str]:
-    namespaces = {row.namespace for table in open_lists(world).tables.values() for row in table.rows}
-    namespaces.update(namespace.name for namespace in seen(world.facts.namespaces))
-    namespaces.update(application.namespace for application in world.application_pages)
+def _list_namespaces(page_data: PageData) -> set[str]:
+    namespaces = {row.namespace for table in open_lists(page_data).tables.values() for row in table.rows}
+    namespaces.update(namespace.name for namespace in seen(page_data.facts.namespaces))
+    namespaces.update(application.namespace for application in page_data.application_pages)
     return namespaces
 
 
-def _render_applications(world: World, applications: Sequence[Application], page: str, unknown: list[str]) -> Markup:
+def _render_applications(
+    page_data: PageData, applications: Sequence[Application], page: str, unknown: list[str]
+) -> Markup:
     parts = []
     for application in applications:
-        parts += [render_place(world, application, linked_from=page), render_own_rows(world, application, page)]
+        parts += [render_place(page_data, application, linked_from=page), render_own_rows(page_data, application, page)]
     if not parts:
         return frame_tables((), unknown or [tr("There's nothing to list here.")])
     return frame_tables(parts, unknown)
 
 
 def _render_list(
-    world: World,
+    page_data: PageData,
     key: str,
     page: str,
     applications: Sequence[Application] | None,
@@ -211,9 +219,9 @@ def _render_list(
     columns: Sequence[str],
     unknown: list[str],
 ) -> Markup:
-    lists = open_lists(world)
+    lists = open_lists(page_data)
     if key not in lists.tables:
-        is_private = world.site.is_private
+        is_private = page_data.site.is_private
         return frame_tables((), [tr("This kind wasn't read here.") if is_private else tr("This list isn't public.")])
     only = applications[0] if applications and len(applications) == 1 else None
     rows = lists.select(key, only) if only else list(lists.tables[key].rows)
@@ -222,10 +230,10 @@ def _render_list(
     rows = [row for row in rows if not namespaces or row.namespace in namespaces]
     table = HtmlTable(lists, key, rows, page, columns=columns, names_application=not only).render()
     sentences = [*unknown, *lists.describe_gaps([key], only)]
-    if world.is_partly_read and not only:
+    if page_data.is_partly_read and not only:
         sentences.append(tr("This may be incomplete: a part of the repository wasn't read."))
     if not (table or unknown or is_unread(lists.listings[key])):
         sentences.insert(0, tr("There's nothing to list here."))
-    if not world.site.is_private:
+    if not page_data.site.is_private:
         sentences.append(tr("What's private is left out."))
     return frame_tables([table], sentences)

@@ -12,7 +12,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.fleet import Cluster
 from kubefolio.measures import Catalogue
 from kubefolio.measures.base import Measurement
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.portfolio.profile import (
     Profile,
 )
@@ -27,7 +27,7 @@ class Setup:
     profile: Profile
     wanted: Wanted
     """Its catalogue has the owner's targets and named kinds."""
-    site: Site
+    site: PageOptions
 
 
 @frozen
@@ -37,7 +37,7 @@ class MeasuredSite:
     project: Project
     profile: Profile
     catalogue: Catalogue
-    site: Site
+    site: PageOptions
     edition: Edition
     subject: Cluster
     """The cluster that the portfolio is about."""

@@ -14,9 +14,9 @@ from kubefolio.authoring.page_macros import may_name_facts, may_print_facts
 from kubefolio.authoring.todos import drop_todos
 from kubefolio.authoring.written import find_post_day, read_title, split_front
 from kubefolio.rendering.portfolio.blocks import Portfolio
-from kubefolio.rendering.portfolio.home import Note
+from kubefolio.rendering.portfolio.home import BlogPost
 from kubefolio.rendering.portfolio.incidents import Incident, parse_incident
-from kubefolio.rendering.portfolio.projects import UNPUBLISHED, PageLink, Project, parse_project
+from kubefolio.rendering.portfolio.projects import UNPUBLISHED, PageLink, ProjectPage, parse_project
 from kubefolio.rendering.portfolio.written import is_blank
 from kubefolio.support.errors import PageError
 from kubefolio.support.front_matter import find_front_mistakes, parse_front_matter
@@ -110,17 +110,17 @@ class OwnPages:
         """Return the front matter of the page at a path below docs/."""
         return self._fronts.get(path, {})
 
-    def list_posts(self) -> tuple[Note, ...]:
+    def list_posts(self) -> tuple[BlogPost, ...]:
         """Return the published posts with a date, newest first."""
         posts = []
         for page in self._pages:
             front = self._fronts[page.src_uri]
             if page.src_uri.startswith(POSTS) and not front.get("draft") and (day := find_post_day(front)):
                 title = read_title(page.content_string, page.src_uri)
-                posts.append(Note(title, str(front.get("description") or ""), page.url, day))
+                posts.append(BlogPost(title, str(front.get("description") or ""), page.url, day))
         return tuple(sorted(posts, key=lambda post: post.day, reverse=True))
 
-    def list_projects(self, folder: str) -> tuple[Project, ...]:
+    def list_projects(self, folder: str) -> tuple[ProjectPage, ...]:
         """Return the projects in a folder, in the owner's order."""
         projects = self._parse_all(folder, parse_project)
         return tuple(sorted(projects, key=lambda project: (project.front.order, project.front.title)))

@@ -36,7 +36,7 @@ Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
 
 
 @frozen
-class Verdict:
+class ClaimResult:
     """A claim and its result."""
 
     claim: Claim
@@ -67,7 +67,7 @@ class Verdict:
 _NUMBER = re.compile(r"(?<![\w.,])v?(\d+(?:[.,]\d+)*)")
 
 
-def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[Verdict, ...]:
+def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[ClaimResult, ...]:
     """Return the result of each claim.
 
     A claim never fails because a value is missing, covers less time than the claim, or comes from an older
@@ -157,13 +157,13 @@ def _check_expectation(claim: Claim, taken: Measurement, measured: Mapping[str, 
     build_test(parse_terms(expect), taken.measure.unit, claim.tolerance)
 
 
-def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> Verdict:
+def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> ClaimResult:
     if claim.stated:
-        return Verdict(claim, "stated", claim.stated)
+        return ClaimResult(claim, "stated", claim.stated)
     taken = find_measure(claim, measured)
     assert taken  # noqa: S101  # looked for above
     if _explain_wrong_total(claim, taken, measured):
-        return Verdict(claim, "cannot-tell", NOT_ITS_TOTAL, taken)
+        return ClaimResult(claim, "cannot-tell", NOT_ITS_TOTAL, taken)
     total = _find_total(claim, measured)
     if total and claim.shown_names == claim.names:
         taken = add_total(claim, taken, total)
@@ -186,35 +186,35 @@ def _spell_total(total: Measurement) -> str:
     return f"{text}0" if re.search(r"\.\d{3}$", text) else text  # 1.125 could be 1125
 
 
-def _judge_value(claim: Claim, taken: Measurement) -> Verdict:
+def _judge_value(claim: Claim, taken: Measurement) -> ClaimResult:
     if isinstance(taken.value, Missing):
-        return Verdict(claim, "cannot-tell", taken.value.missing, taken)
+        return ClaimResult(claim, "cannot-tell", taken.value.missing, taken)
     if taken.gap:
-        return Verdict(claim, "cannot-tell", taken.gap.missing, taken)
+        return ClaimResult(claim, "cannot-tell", taken.gap.missing, taken)
     if claim.expects_all and (reason := explain_undecidable(taken)):
-        return Verdict(claim, "cannot-tell", reason, taken)
+        return ClaimResult(claim, "cannot-tell", reason, taken)
     if short := _covers_less(claim, taken):
         return _judge_part(claim, taken, short)
     if taken.bounds:
         return _judge_bounds(claim, taken, taken.bounds)
     answer = build_test(parse_terms(claim.expect), taken.measure.unit, claim.tolerance)(taken.value)
     if isinstance(answer, Missing):
-        return Verdict(claim, "cannot-tell", answer.missing, taken)
+        return ClaimResult(claim, "cannot-tell", answer.missing, taken)
     if not answer and taken.doubt:
-        return Verdict(claim, "cannot-tell", Message("{reason}; it says otherwise", reason=taken.doubt), taken)
-    return Verdict(claim, "holds" if answer else "fails", taken=taken)
+        return ClaimResult(claim, "cannot-tell", Message("{reason}; it says otherwise", reason=taken.doubt), taken)
+    return ClaimResult(claim, "holds" if answer else "fails", taken=taken)
 
 
-def _judge_part(claim: Claim, taken: Measurement, reason: str) -> Verdict:
+def _judge_part(claim: Claim, taken: Measurement, reason: str) -> ClaimResult:
     """Judge a claim whose value covers only part of its window. A count of that part is a lower bound."""
     least = find_least(taken) if claim.window in ("", taken.measure.window) else None
     holds = None if least is None else decide(claim, replace(taken, bounds=Bounds(least, inf)))
     if holds is None:
-        return Verdict(claim, "cannot-tell", reason, taken)
-    return Verdict(claim, "holds" if holds else "fails", taken=taken)
+        return ClaimResult(claim, "cannot-tell", reason, taken)
+    return ClaimResult(claim, "holds" if holds else "fails", taken=taken)
 
 
-def _mind_rounding(verdict: Verdict) -> Verdict:
+def _mind_rounding(verdict: ClaimResult) -> ClaimResult:
     """Return a verdict whose value, as it's shown, doesn't contradict it.
 
     With a target of `<= 5 min`, 5.04 minutes is shown as "over 5 min".
@@ -251,7 +251,7 @@ def decide(claim: Claim, taken: Measurement) -> bool | None:
     return taken.decide(lambda value: test(value) is True, list_targets(claim, unit))
 
 
-def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> Verdict:
+def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> ClaimResult:
     """Return the result of a claim about a value that's only known within bounds."""
     holds = decide(claim, taken)
     if isinstance(taken.value, int | float) and taken.value < bounds.low and taken.range_qualifier:
@@ -259,7 +259,7 @@ def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> Verdict:
     if holds is False and taken.form == "least":  # the least wouldn't show that it's missed
         taken = replace(taken, value=bounds.high, form="most")
     if holds is not None:
-        return Verdict(claim, "holds" if holds else "fails", taken=taken)
+        return ClaimResult(claim, "holds" if holds else "fails", taken=taken)
     low, high = format_bounds(bounds, taken.measure.unit)
     if bounds.high == inf:
         reason = Message("it's at least {low}, and may be more", low=low)
@@ -267,7 +267,7 @@ def _judge_bounds(claim: Claim, taken: Measurement, bounds: Bounds) -> Verdict:
         reason = Message("it's between {low} and {high}", low=low, high=high)
     else:
         reason = Message("it's between {low} and {high}, depending on the time without data", low=low, high=high)
-    return Verdict(claim, "cannot-tell", taken.doubt or reason, taken.as_range())
+    return ClaimResult(claim, "cannot-tell", taken.doubt or reason, taken.as_range())
 
 
 def _covers_less(claim: Claim, taken: Measurement) -> str:
@@ -308,7 +308,7 @@ def describe_other_numbers(numbers: Iterable[str], claim: Claim) -> str:
     )
 
 
-def describe(verdict: Verdict) -> str:
+def describe(verdict: ClaimResult) -> str:
     """Return how the check of a claim has ended, for its owner."""
     claim = verdict.claim
     taken = verdict.taken

@@ -14,7 +14,7 @@ from decimal import Decimal
 from kubefolio.facts.base import Missing
 from kubefolio.support.frozen import frozen
 from kubefolio.support.spelling import read_number, tidy
-from kubefolio.support.version_ranges import Comparison
+from kubefolio.support.version_ranges import VersionBound
 from kubefolio.support.versions import VersionNumber
 
 _LIST = re.compile(r"in\s*\[(.*)\]", re.DOTALL | re.IGNORECASE)
@@ -47,7 +47,7 @@ Answer = bool | Missing
 
 
 @frozen
-class Term:
+class ExpectedTerm:
     operator: str
     operands: tuple[str, ...]
 
@@ -75,27 +75,27 @@ def is_all(text: str) -> bool:
     return bool(_ALL.fullmatch(spell_expectation(text)))
 
 
-def parse_terms(text: str) -> tuple[Term, ...]:
+def parse_terms(text: str) -> tuple[ExpectedTerm, ...]:
     """Return the comparisons in an expectation, or raise ValueError."""
     text = spell_expectation(text)
     if match := _LIST.fullmatch(text.strip()):
         operands = tuple(_unquote(part) for part in match[1].split(",") if part.strip())
         if not operands:
             raise ValueError("'in []' allows nothing. List what's allowed")
-        return (Term("in", operands),)
+        return (ExpectedTerm("in", operands),)
     if match := _CONTAINS.fullmatch(text.strip()):
-        return (Term("contains", (_unquote(match[1]),)),)
+        return (ExpectedTerm("contains", (_unquote(match[1]),)),)
     matches = [_TERM.fullmatch(part.strip()) for part in _AND.split(text)]
     if not all(matches):
         raise ValueError(f"'{text}' isn't an expectation. Write it as in {FORMS}")
-    return tuple(Term(match[1] or "==", (_unquote(match[2]),)) for match in matches if match)
+    return tuple(ExpectedTerm(match[1] or "==", (_unquote(match[2]),)) for match in matches if match)
 
 
 def _unquote(text: str) -> str:
     return re.sub(r"^(['\"])(.*)\1$", r"\2", text.strip())
 
 
-def build_test(terms: tuple[Term, ...], unit: str, tolerance: str = "") -> Callable[[float | str], Answer]:
+def build_test(terms: tuple[ExpectedTerm, ...], unit: str, tolerance: str = "") -> Callable[[float | str], Answer]:
     """Return a function that tests a value, or raise ValueError if the comparisons don't fit the unit."""
     if unit == "text":
         if tolerance:
@@ -112,7 +112,7 @@ def _settle(answers: list[Answer], *, by: bool) -> Answer:
     return by if by in answers else next((answer for answer in answers if isinstance(answer, Missing)), not by)
 
 
-def _number_test(term: Term, unit: str, tolerance: str) -> Callable[[Decimal], bool]:
+def _number_test(term: ExpectedTerm, unit: str, tolerance: str) -> Callable[[Decimal], bool]:
     if term.operator in ("~", "contains"):
         raise ValueError(f"'{term.operator}' is for text, and this measure is a number")
     amounts = [parse_amount(operand, unit) for operand in term.operands]
@@ -140,12 +140,12 @@ def _slack(tolerance: str, amount: Decimal, unit: str) -> Decimal:
     return slack
 
 
-def _text_test(term: Term) -> Callable[[str], Answer]:
+def _text_test(term: ExpectedTerm) -> Callable[[str], Answer]:
     if term.operator == "contains":
         wanted = term.operands[0].casefold()
         return lambda value: wanted in value.casefold()
     if term.operator == "in":
-        tests = [_text_test(Term("==", (operand,))) for operand in term.operands]
+        tests = [_text_test(ExpectedTerm("==", (operand,))) for operand in term.operands]
         return lambda value: _settle([test(value) for test in tests], by=True)
     operand = term.operands[0]
     if match := _WRITTEN.fullmatch(operand):
@@ -241,7 +241,7 @@ def _version_test(sign: str, written: re.Match[str]) -> Callable[[str], Answer]:
     return test
 
 
-def _parse_comparison(sign: str, written: re.Match[str]) -> Comparison:
+def _parse_comparison(sign: str, written: re.Match[str]) -> VersionBound:
     """Return what a claim allows. Unlike in a chart, `1.34` is exactly 1.34.0; its whole line is `1.34.*`."""
     numbers, stage, serial, wildcard = written.groups()
     if wildcard and sign != "~" and (stage or sign not in ("==", "!=")):
@@ -250,7 +250,7 @@ def _parse_comparison(sign: str, written: re.Match[str]) -> Comparison:
     includes_prereleases = sign == "<" or (wildcard and sign != "~")
     if includes_prereleases and not stage:
         bound = VersionNumber(bound.numbers, "0")  # the first of them
-    return Comparison(sign.replace("==", "="), bound, is_line=bool(wildcard))
+    return VersionBound(sign.replace("==", "="), bound, is_line=bool(wildcard))
 
 
 def _build_version(numbers: str, stage: str | None, serial: str | None) -> VersionNumber:

@@ -10,7 +10,7 @@ from kubefolio.claims.context import NO_MEASURE, find_titles, has_words
 from kubefolio.claims.results import (
     MY_WORD,
     Cell,
-    Table,
+    MarkdownTable,
     find_target_column,
     find_units,
     is_checked_otherwise,
@@ -123,7 +123,7 @@ def _list_words(text: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(re.findall(r"[a-z0-9][a-z0-9-]*", text.lower())))
 
 
-def _find_value_column(table: Table) -> int | None:
+def _find_value_column(table: MarkdownTable) -> int | None:
     headings = list(map(strip_markup, table.headings))
     return next((index for index, heading in enumerate(headings) if index and has_words(_VALUE, heading)), None)
 

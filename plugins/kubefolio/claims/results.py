@@ -56,7 +56,7 @@ class Cell:
 
 
 @frozen
-class Table:
+class MarkdownTable:
     """A Markdown table. Each row has as many cells as there are headings."""
 
     headings: list[str]
@@ -126,7 +126,7 @@ def read_target(cell: str, units: Sequence[str] = (), measure: str = "") -> str:
     return target
 
 
-def list_tables(text: str, prose: str) -> Iterator[Table]:
+def list_tables(text: str, prose: str) -> Iterator[MarkdownTable]:
     """Yield the Markdown tables of a page. `prose` is its text with spaces in place of code."""
     lines = list(re.finditer(r"^.*$", prose, re.MULTILINE))
     for number, (above, line) in enumerate(pairwise(lines)):
@@ -136,7 +136,7 @@ def list_tables(text: str, prose: str) -> Iterator[Table]:
             for row in takewhile(lambda below: "|" in below[0], lines[number + 2 :]):
                 padding = [Cell("", row.end())] * len(headings)
                 rows.append([*_split_cells(text, row), *padding][: len(headings)])
-            yield Table(headings, rows)
+            yield MarkdownTable(headings, rows)
 
 
 def _split_cells(text: str, line: re.Match[str]) -> list[Cell]:

@@ -15,7 +15,7 @@ import msgspec
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import open_site
-from kubefolio.cli.terminal.output import Finding, count, show, show_error, working
+from kubefolio.cli.terminal.output import ResultLine, count, show, show_error, working
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.collect.reading.losses import refuse_worse_site
@@ -118,19 +118,19 @@ def _locate(folder: Path | str) -> Path:
     return Path(click.get_current_context().meta.get("folder", ""), folder)
 
 
-def _write_pages(folder: Path, *, accepts_loss: bool) -> Finding:
+def _write_pages(folder: Path, *, accepts_loss: bool) -> ResultLine:
     site = open_site()
     before = read_record(folder)
     policy = Policy(accepts_loss=accepts_loss, readable_before=before.readable, ids_before=before.cluster_ids)
     refuse_worse_site(site.edition.clusters, policy)
-    show([Finding.of(problem, "warning") for problem in (*site.problems, *judge_empty(site.edition))], err=True)
+    show([ResultLine.of(problem, "warning") for problem in (*site.problems, *judge_empty(site.edition))], err=True)
     files = site.render(folder)
     if site.settings.edition == "private":
         exclude_from_git(folder)
     write_tree(files, folder)
     if not site.settings.is_example:
         write_record(sum_up(site.build), folder)
-    return Finding(
+    return ResultLine(
         "ok",
         f"Wrote {count(len(files), 'file')} to {_locate(folder)}",
         next="kubefolio check FOLDER  # when it's built",
@@ -149,7 +149,7 @@ def _warning_of_private_site(into: Path | None, site_dir: str) -> Iterator[None]
         yield
     except BaseException:
         if edition != "private" and (warning := describe_private_leftover(site)):
-            show([Finding("warning", warning)], err=True)
+            show([ResultLine("warning", warning)], err=True)
         raise
 
 
@@ -162,7 +162,7 @@ def _saying_that_it_stopped(build: Build) -> Iterator[None]:
         raise
     except KubefolioError as error:
         causes = [problem for problem in build.log.list_warnings() if problem.source or problem.cause == "takeover"]
-        show([Finding.of(cause, "warning") for cause in causes if cause not in error.problems], err=True)
+        show([ResultLine.of(cause, "warning") for cause in causes if cause not in error.problems], err=True)
         code = show_error(error)
         step = "Correct what's marked above, and build again"
         is_only_strict = not list_blockers(build.log.reported, replace(build.policy, is_strict=False))
@@ -182,7 +182,7 @@ def _read_chart_policy() -> dict[str, list[str]]:
         return {}
 
 
-def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> Finding:
+def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> ResultLine:
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
     project = load_project(CONFIG.absolute())  # as MkDocs names it, so that its plugin needn't load it again
@@ -229,7 +229,7 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
         if not into and _is_fit_to_publish(build, record):
             add_seal(site)
 
-    show([Finding("warning", warning) for warning in warnings], err=True)
+    show([ResultLine("warning", warning) for warning in warnings], err=True)
     if build.left_out.private:
         from kubefolio.cli.advice.old_builder import examine_builders  # noqa: PLC0415  # few sites need it
 
@@ -258,11 +258,11 @@ def _adapt_to_nginx(policy: Policy, into: Path, *, serves_public_site: bool) -> 
     )
 
 
-def _describe_build(build: Build, settings: Settings, pages: int, folder: Path) -> Finding:
+def _describe_build(build: Build, settings: Settings, pages: int, folder: Path) -> ResultLine:
     """Return a build's last line, with what the scan can say about private data."""
     built = f"Built {count(pages, 'page')} in {folder}"
     if settings.edition == "private":
-        return Finding("warning", f"{built}, with private data. Don't publish them.")
+        return ResultLine("warning", f"{built}, with private data. Don't publish them.")
     if caveat := qualify_scan(build.edition, build.log.reported):
-        return Finding("warning" if caveat == ONLINE_ALREADY else "ok", f"{built}. {caveat}")
-    return Finding("ok", f"{built}, and found nothing private in them")
+        return ResultLine("warning" if caveat == ONLINE_ALREADY else "ok", f"{built}. {caveat}")
+    return ResultLine("ok", f"{built}, and found nothing private in them")

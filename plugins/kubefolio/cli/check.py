@@ -20,7 +20,7 @@ from kubefolio.cli.reviewing.named_lines import find_unapproved_names
 from kubefolio.cli.reviewing.undecided import check_names
 from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
-from kubefolio.cli.terminal.output import Finding, count, exit_code, show, working
+from kubefolio.cli.terminal.output import ResultLine, count, exit_code, show, working
 from kubefolio.collect.edition import list_site_problems
 from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.collect.source_problems import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER
@@ -100,7 +100,9 @@ def _prints_to_terminal(ctx: click.Context) -> bool:
 # --- what needs no build
 
 
-def _check_inputs(site: OwnSite, *, strict: bool, reminds_of_names: bool, shows_weak_points: bool) -> Iterator[Finding]:
+def _check_inputs(
+    site: OwnSite, *, strict: bool, reminds_of_names: bool, shows_weak_points: bool
+) -> Iterator[ResultLine]:
     """Yield the findings that need no build: about sources, front matter, claims and names.
 
     `strict` makes names that still need a review an error. `shows_weak_points` allows private details of missed claims.
@@ -116,7 +118,7 @@ def _check_inputs(site: OwnSite, *, strict: bool, reminds_of_names: bool, shows_
     yield from find_unapproved_names(site.project, site.edition)
 
 
-def _describe_sources(site: OwnSite) -> Iterator[Finding]:
+def _describe_sources(site: OwnSite) -> Iterator[ResultLine]:
     """Yield what went wrong while the site's sources were read.
 
     These are warnings. If a whole source gave nothing, they become "unverified", so that `check` exits with 3.
@@ -126,15 +128,15 @@ def _describe_sources(site: OwnSite) -> Iterator[Finding]:
     outages = list_site_problems(replace(site.edition, clusters=clusters_with_outage))
     for problem in site.problems:
         if not is_for_doctor(problem):  # which only adds the API server's address to a failure that has a line already
-            yield Finding.of(problem, "unverified" if problem in outages else "warning")
+            yield ResultLine.of(problem, "unverified" if problem in outages else "warning")
 
     for cluster in clusters:
         if is_locked_out(cluster.facts):  # the API server answers, but refuses every list
-            yield Finding.of(Problem(Severity.FAULT, NOTHING_LISTED, cluster=cluster.name), "unverified")
+            yield ResultLine.of(Problem(Severity.FAULT, NOTHING_LISTED, cluster=cluster.name), "unverified")
 
     if any("kubernetes" in failed_sources(cluster.facts) for cluster in clusters):
         how_to_use_snapshot = WITHOUT_ONE_CLUSTER if site.settings.clusters else WITHOUT_CLUSTER
-        yield Finding("skipped", how_to_use_snapshot)
+        yield ResultLine("skipped", how_to_use_snapshot)
 
 
 def _has_outage(facts: FactSet) -> bool:
@@ -144,20 +146,20 @@ def _has_outage(facts: FactSet) -> bool:
     return bool(failed_sources(facts)) or is_failure(facts.deployments.value)
 
 
-def _check_front_matter(project: Project) -> Iterator[Finding]:
+def _check_front_matter(project: Project) -> Iterator[ResultLine]:
     """Yield a warning for each mistake in the YAML front matter of the owner's pages."""
     for page, text in read_pages(project):
         for mistake in find_front_mistakes(text):
-            yield Finding("warning", mistake.text, "Pages", page, mistake.line)
+            yield ResultLine("warning", mistake.text, "Pages", page, mistake.line)
 
 
-def _fold_unverified(findings: Iterable[Finding]) -> Iterator[Finding]:
+def _fold_unverified(findings: Iterable[ResultLine]) -> Iterator[ResultLine]:
     """Yield the findings in their order, but only one for all claims that are unverified for the same reason.
 
     A cluster that's down would otherwise be reported again for each claim. The finding of an unverified claim has the
     claim in its first line, and the reason below.
     """
-    groups: dict[str | int, list[Finding]] = {}
+    groups: dict[str | int, list[ResultLine]] = {}
     for position, finding in enumerate(findings):
         _, _, reason = finding.text.partition("\n")
         if finding.level == "unverified" and reason:
@@ -176,16 +178,16 @@ def _fold_unverified(findings: Iterable[Finding]) -> Iterator[Finding]:
 # --- the site that `kubefolio build` has left
 
 
-def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[Finding]:
+def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[ResultLine]:
     """Scan the built site in a folder for private data and missing pages, and yield the result or why there's none."""
     if not folder.exists():
-        yield Finding("skipped", "not built yet", "Site", next="kubefolio build")
+        yield ResultLine("skipped", "not built yet", "Site", next="kubefolio build")
         return
     if site.settings.edition == "private":
-        yield Finding("skipped", f"{folder} isn't scanned: it has private data on purpose", "Site")
+        yield ResultLine("skipped", f"{folder} isn't scanned: it has private data on purpose", "Site")
         return
     if leftover := describe_private_leftover(folder):  # the site is public, but its last build was a private one
-        yield Finding("error", leftover, "Site", next="kubefolio build")
+        yield ResultLine("error", leftover, "Site", next="kubefolio build")
         return
 
     required_paths = _list_required_paths(site, folder)
@@ -197,7 +199,7 @@ def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[Finding]:
         yield _describe_clean_scan(site, folder)
     for exemption in report.unused:  # entries of the `exempt` option that matched nothing
         text = f"exempt: the exception for {exemption.file} ({exemption.kind}) is no longer needed. Remove it"
-        yield Finding("warning", text, "Site", str(CONFIG))
+        yield ResultLine("warning", text, "Site", str(CONFIG))
 
 
 def _list_required_paths(site: OwnSite, folder: Path) -> list[str]:
@@ -213,7 +215,7 @@ def _list_required_paths(site: OwnSite, folder: Path) -> list[str]:
     return paths
 
 
-def _describe_clean_scan(site: OwnSite, folder: Path) -> Finding:
+def _describe_clean_scan(site: OwnSite, folder: Path) -> ResultLine:
     """Return the line for a built site in which the scan found nothing, with the number of its pages.
 
     It doesn't say "nothing private" if this run lacks some of the cluster's private names, or if the owner has typed a
@@ -221,11 +223,11 @@ def _describe_clean_scan(site: OwnSite, folder: Path) -> Finding:
     """
     pages = count(len(list_pages(folder)), "page")
     if caveat := qualify_scan(site.edition, judge_unapproved(site.project, site.edition)):
-        return Finding("ok", f"{pages}. {caveat}", "Site")
-    return Finding("ok", f"{pages}, nothing private found", "Site")
+        return ResultLine("ok", f"{pages}. {caveat}", "Site")
+    return ResultLine("ok", f"{pages}, nothing private found", "Site")
 
 
-def _describe_leaks(report: Report, folder: Path) -> Iterator[Finding]:
+def _describe_leaks(report: Report, folder: Path) -> Iterator[ResultLine]:
     """Yield an error for each of the first leaks in the scan of a built folder, and one that counts the rest."""
     for leak in report.findings[:SHOWN]:
         encoding = "" if leak.form == "plain" else f", {leak.form}"  # such as base64
@@ -235,17 +237,17 @@ def _describe_leaks(report: Report, folder: Path) -> Iterator[Finding]:
         file = leak.place.file if leak.sources else f"{folder}/{leak.file}"
         can_be_published = leak.can_be_accepted or leak.kind in ORDER  # those kinds are addresses, hosts and the like
         command = "kubefolio review --all  # to publish it" if can_be_published else ""
-        yield Finding("error", text, "Site", file, leak.place.line, next=command)
+        yield ResultLine("error", text, "Site", file, leak.place.line, next=command)
     if report.total > SHOWN:
-        yield Finding("error", count(report.total - SHOWN, "more private value"), "Site")
+        yield ResultLine("error", count(report.total - SHOWN, "more private value"), "Site")
 
 
 # --- one list
 
 
 def _add_build_findings(
-    site: OwnSite, in_inputs: list[Finding], in_last_build: list[Finding], in_trial_build: list[Finding]
-) -> list[Finding]:
+    site: OwnSite, in_inputs: list[ResultLine], in_last_build: list[ResultLine], in_trial_build: list[ResultLine]
+) -> list[ResultLine]:
     """Return the findings about a site's inputs, then those about its two builds, without saying anything twice.
 
     The last build is the site that's on disk. The trial build was made just now, in a temporary folder.
@@ -258,11 +260,11 @@ def _add_build_findings(
     # If this run lacks some of the cluster's private names, the owner must hear that even without a site on disk.
     caveat = qualify_scan(site.edition)
     if caveat and not any(caveat in finding.text for finding in in_last_build):
-        findings.append(Finding("warning", caveat, "Pages"))
+        findings.append(ResultLine("warning", caveat, "Pages"))
     return findings
 
 
-def _repeats_error(finding: Finding, earlier: Iterable[Finding]) -> bool:
+def _repeats_error(finding: ResultLine, earlier: Iterable[ResultLine]) -> bool:
     """Return whether a finding of the trial build is about a mistake that an earlier error has, with file and line."""
     errors = [error for error in earlier if error.level == "error" and error.line]
     if finding.line:

@@ -12,12 +12,12 @@ from contextlib import suppress
 
 from kubefolio.authoring.application_measures import judge_measured_applications
 from kubefolio.authoring.written import read_pages
-from kubefolio.claims import Verdict, check_claims
+from kubefolio.claims import ClaimResult, check_claims
 from kubefolio.claims.expectation import parse_terms
 from kubefolio.cli.advice.obstacles import Obstacles
 from kubefolio.cli.site import OwnSite
 from kubefolio.cli.suggest import count_proposals
-from kubefolio.cli.terminal.output import Finding, Level, count
+from kubefolio.cli.terminal.output import Level, ResultLine, count
 from kubefolio.facts.base import Missing
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures.applications import NOT_LISTED
@@ -46,7 +46,7 @@ WORDS = {
 """The words for each operator that a claim can compare with."""
 
 
-def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Finding]:
+def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[ResultLine]:
     """Check the owner's claims, targets and results against the site's measurements, and yield the findings.
 
     Misspelt names come first, then a count for each of the three, then the claims and results that need attention.
@@ -69,7 +69,7 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Fin
         yield from _describe_problems(verdict, site, obstacles)
 
 
-def _find_unknown_references(site: OwnSite, claim_ids: Collection[str]) -> Iterator[Finding]:
+def _find_unknown_references(site: OwnSite, claim_ids: Collection[str]) -> Iterator[ResultLine]:
     """Yield an error for each link or macro in the owner's pages that names a claim or measure that doesn't exist."""
     measurements = site.measured.measurements
     for page, text in read_pages(site.project):
@@ -83,10 +83,10 @@ def _find_unknown_references(site: OwnSite, claim_ids: Collection[str]) -> Itera
                 message = explain_unknown_in_page(name, measurements)
             else:
                 continue
-            yield Finding("error", message, "Claims", page, line_at(text, reference.start()))
+            yield ResultLine("error", message, "Claims", page, line_at(text, reference.start()))
 
 
-def _find_unknown_applications(site: OwnSite) -> Iterator[Finding]:
+def _find_unknown_applications(site: OwnSite) -> Iterator[ResultLine]:
     """Yield an error wherever the owner's files use a measure of an unknown or ambiguous application.
 
     A public snapshot lacks the private names, so a name that it doesn't have may still be right. That's only a warning.
@@ -94,12 +94,12 @@ def _find_unknown_applications(site: OwnSite) -> Iterator[Finding]:
     application_names = site.measured.open_names()
     mistakes = judge_measured_applications(site.project, site.measured.measurements, application_names)
     for mistake in mistakes:
-        yield Finding.of(mistake, "error", "Claims")
+        yield ResultLine.of(mistake, "error", "Claims")
     for message in application_names.describe_unmatched():  # the names that the loop above couldn't look up
-        yield Finding("warning", message, "Claims")
+        yield ResultLine("warning", message, "Claims")
 
 
-def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
+def _count_claims(verdicts: Collection[ClaimResult]) -> Iterator[ResultLine]:
     """Yield a line that counts the claims that passed, and those without a verdict. Missed ones are listed later.
 
     For a site without claims, the line says how many sentences in its pages could have one.
@@ -108,7 +108,7 @@ def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
         text = "none yet"
         if proposals := count_proposals():
             text += f". {count(proposals, 'sentence')} could have one: kubefolio check --suggest"
-        yield Finding("skipped", text, "Claims")
+        yield ResultLine("skipped", text, "Claims")
         return
 
     passed = sum(verdict.outcome == "holds" for verdict in verdicts)
@@ -119,10 +119,10 @@ def _count_claims(verdicts: Collection[Verdict]) -> Iterator[Finding]:
     if without_verdict:
         text += f", {without_verdict} without a verdict"
     level: Level = "ok" if passed else "skipped"  # during an outage none passes, which deserves no tick
-    yield Finding(level, text, "Claims")
+    yield ResultLine(level, text, "Claims")
 
 
-def _describe_targets(verdicts: Collection[Verdict]) -> Iterator[Finding]:
+def _describe_targets(verdicts: Collection[ClaimResult]) -> Iterator[ResultLine]:
     """Yield how many targets are met, and the reason for each that has no verdict."""
     yield from _count_met(verdicts, "Targets")
     for verdict in verdicts:
@@ -132,7 +132,7 @@ def _describe_targets(verdicts: Collection[Verdict]) -> Iterator[Finding]:
             yield _quote_claim(verdict, "skipped", f"No verdict: {verdict.reason}.")
 
 
-def _count_met(verdicts: Collection[Verdict], topic: str) -> Iterator[Finding]:
+def _count_met(verdicts: Collection[ClaimResult], topic: str) -> Iterator[ResultLine]:
     """Yield a line such as "3 met, 1 missed" for the site's targets or its results, if it has any.
 
     `topic` is the line's label. The line never fails the check, but only gets a tick if some are met and none missed.
@@ -147,10 +147,10 @@ def _count_met(verdicts: Collection[Verdict], topic: str) -> Iterator[Finding]:
     if without_verdict := len(verdicts) - met - missed:
         counts.append(f"{without_verdict} without a verdict")
     level: Level = "ok" if met and not missed else "skipped"
-    yield Finding(level, ", ".join(counts), topic)
+    yield ResultLine(level, ", ".join(counts), topic)
 
 
-def _describe_problems(verdict: Verdict, site: OwnSite, obstacles: Obstacles) -> Iterator[Finding]:
+def _describe_problems(verdict: ClaimResult, site: OwnSite, obstacles: Obstacles) -> Iterator[ResultLine]:
     """Yield a finding if a claim or result is ambiguous, is missed, or lacks data that this run should have had.
 
     `obstacles` adds lines on what in the cluster keeps a missed claim from being met.
@@ -167,7 +167,7 @@ def _describe_problems(verdict: Verdict, site: OwnSite, obstacles: Obstacles) ->
         yield _quote_claim(verdict, "unverified", f"Not verified: {verdict.reason}.")
 
 
-def _lacks_expected_data(verdict: Verdict, site: OwnSite) -> bool:
+def _lacks_expected_data(verdict: ClaimResult, site: OwnSite) -> bool:
     """Return whether a claim has no verdict because this run lacks data that the site normally has.
 
     The claim might then be missed, so `check` mustn't exit with 0. A source that isn't configured doesn't count.
@@ -183,7 +183,7 @@ def _lacks_expected_data(verdict: Verdict, site: OwnSite) -> bool:
     return bool(measurement.doubt)  # there's a value, but it may be old or incomplete
 
 
-def _format_expected_and_actual(verdict: Verdict) -> str:
+def _format_expected_and_actual(verdict: ClaimResult) -> str:
     """Return a sentence for a missed claim, with its measure's title, the expected value and the measured one."""
     measurement = verdict.taken
     assert measurement  # noqa: S101  # only stated claims have no measurement
@@ -196,8 +196,8 @@ def _format_expected_and_actual(verdict: Verdict) -> str:
     return f"{measurement.measure.title}: expected {expected}, found {measurement.text}."
 
 
-def _quote_claim(verdict: Verdict, level: Level, explanation: str) -> Finding:
+def _quote_claim(verdict: ClaimResult, level: Level, explanation: str) -> ResultLine:
     """Return a finding that quotes a claim or target, points to its file and line, and has the explanation below."""
     claim = verdict.claim
     topic = "Targets" if claim.is_target else "Claims"
-    return Finding(level, f'"{claim.says}"\n{explanation}', topic, claim.place.file, claim.place.line)
+    return ResultLine(level, f'"{claim.says}"\n{explanation}', topic, claim.place.file, claim.place.line)

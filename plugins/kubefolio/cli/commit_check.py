@@ -19,10 +19,10 @@ from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.rehearsal import scan_pages
 from kubefolio.cli.site import inspect_facts, open_site_with
-from kubefolio.cli.terminal.output import Finding, shorten, working
+from kubefolio.cli.terminal.output import ResultLine, shorten, working
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.name_survey import list_scan_names
-from kubefolio.collect.read import glance_at
+from kubefolio.collect.read import read_without_saving
 from kubefolio.collect.reading.collected import has_snapshot
 from kubefolio.collect.reading.last_data import list_last_data
 from kubefolio.collect.reading.losses import lists_nothing
@@ -120,7 +120,7 @@ class CommitCheck:
         edition = add_scan_names(edition, project.settings, sources_of_names, list_last_data(project))
         return replace(edition, names_known="all") if knew_all else edition
 
-    def judge(self, findings: Sequence[Finding]) -> list[Finding]:
+    def judge(self, findings: Sequence[ResultLine]) -> list[ResultLine]:
         """Return what matters for a commit. What couldn't be verified doesn't stop it, unless no name is known."""
         judged = [finding for finding in findings if finding.level != "unverified"]
         if not self.site.edition.names:  # the private site isn't scanned
@@ -131,13 +131,13 @@ class CommitCheck:
         has_no_names = self.site.edition.names_known == "none"
         for name, failure in self._reader.failures.items():
             text = failure if has_no_names else f"{failure}, so names that are newer than {_EARLIER} weren't looked for"
-            judged.append(Finding("warning", f"{name}: {text}" if name else text, "Names"))
+            judged.append(ResultLine("warning", f"{name}: {text}" if name else text, "Names"))
         if (
             self.site.edition.names.private_aliases and self._reader.has_live_sources
         ):  # only the key tells which they are
             judged += examine_key(self.site.settings)
         if has_no_names and self._reader.has_live_sources:
-            judged.append(Finding("unverified", _NO_NAMES, "Names"))
+            judged.append(ResultLine("unverified", _NO_NAMES, "Names"))
         return judged
 
 
@@ -222,12 +222,12 @@ def _use_snapshots(project: Project, files: dict[str, str]) -> Project:
 
 def _read(project: Project, sources: SourcesSettings) -> FactSet:
     with working("Reading"):
-        return glance_at(project, sources)
+        return read_without_saving(project, sources)
 
 
 def _take_fields(facts: FactSet, source: FactSet, fields: Sequence[str]) -> FactSet:
     return structs.replace(facts, **{field: getattr(source, field) for field in fields})
 
 
-def _has_error_at(leak: Finding, findings: Sequence[Finding]) -> bool:
+def _has_error_at(leak: ResultLine, findings: Sequence[ResultLine]) -> bool:
     return any(each.level == "error" and (each.file, each.line) == (leak.file, leak.line) for each in findings)

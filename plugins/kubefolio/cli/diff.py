@@ -17,10 +17,10 @@ import msgspec
 from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
-from kubefolio.cli.terminal.output import Finding, count, shorten, show, working
+from kubefolio.cli.terminal.output import ResultLine, count, shorten, show, working
 from kubefolio.collect.assembly import choose_name_filter, make_edition
 from kubefolio.collect.policy import COMPARISON
-from kubefolio.collect.read import ClusterReading, glance_at, read_clusters, read_example
+from kubefolio.collect.read import ClusterReading, read_clusters, read_example, read_without_saving
 from kubefolio.collect.reading.collected import open_newest
 from kubefolio.collect.reading.snapshots import open_snapshot, parse_snapshot
 from kubefolio.collect.recording.collected_history import skim_with_collected
@@ -87,7 +87,7 @@ HARMLESS = re.compile(r"(?!.*(?:www\.|gh-\d))(?:[^\W_]|[-.,+/()'])+[%:]?|`[\w*.-
 """A word that means nothing to Markdown or a code host, or a host name as code."""
 
 
-class Row(NamedTuple):
+class ChangeRow(NamedTuple):
     """A change."""
 
     area: str
@@ -129,8 +129,8 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
         comment = format_markdown(rows) if rows else no_changes
         click.echo("\n\n".join((comment, *map(_escape, notes))))
         return
-    findings = list(_list_findings(rows)) or [Finding("ok", no_changes)]
-    show([*findings, *(Finding("warning", plain(note)) for note in notes)])
+    findings = list(_list_findings(rows)) or [ResultLine("ok", no_changes)]
+    show([*findings, *(ResultLine("warning", plain(note)) for note in notes)])
 
 
 def _describe_no_changes(before: State, after: State, *, is_partial: bool) -> str:
@@ -140,18 +140,18 @@ def _describe_no_changes(before: State, after: State, *, is_partial: bool) -> st
     return f"No changes in {count(len(after.applications or ()), 'application')}."
 
 
-def _list_findings(rows: list[Row]) -> Iterator[Finding]:
+def _list_findings(rows: list[ChangeRow]) -> Iterator[ResultLine]:
     """Yield the terminal's lines: one for each change in access, health or a share, then one for each other kind."""
     detailed = [row for row in rows if row.area not in VERBS]
     width = max((len(row.name) for row in detailed), default=0)
     for row in detailed:
         line = f"{row.name:{width}}  {row.before or 'new'} → {row.after}"
-        yield Finding("change", plain(line.replace("`", "")), row.area)
+        yield ResultLine("change", plain(line.replace("`", "")), row.area)
     for area in VERBS:
         if names := [f"{row.name} {row.after}".strip() for row in rows if row.area == area]:
-            yield Finding("change", plain(shorten(names, MAX_NAMED)), area)
+            yield ResultLine("change", plain(shorten(names, MAX_NAMED)), area)
     for warning in _warn_of_removals(rows):
-        yield Finding("change", plain(warning), "Check")
+        yield ResultLine("change", plain(warning), "Check")
 
 
 # --- what is compared
@@ -277,7 +277,7 @@ def _describe_gaps(facts: FactSet) -> Iterator[str]:
             yield f"Not read: {gap.missing}."
 
 
-def _describe_limits(before: Side, after: Side, rows: list[Row]) -> list[str]:
+def _describe_limits(before: Side, after: Side, rows: list[ChangeRow]) -> list[str]:
     """Return sentences about what couldn't be compared. The gaps that only one side has come first."""
     notes = list(dict.fromkeys((*after.unread, *before.unread)))
     notes.sort(key=lambda note: note in before.unread and note in after.unread)
@@ -359,7 +359,7 @@ def _read_commit(project: Project, commit: str | None) -> FactSet:
     around = GitopsSettings(url=run("git", "rev-parse", "--show-cdup") or ".")
     source = msgspec.structs.replace(settings.sources.gitops or around, ref=commit)
     told = list[Problem]()
-    facts = glance_at(project, SourcesSettings(gitops=source), told.extend)
+    facts = read_without_saving(project, SourcesSettings(gitops=source), told.extend)
     if isinstance(missing := facts.repository.value, Missing):
         failure = find_failure("gitops", told)
         if failure and failure.cause == "unknown-ref":
@@ -373,20 +373,20 @@ def _read_commit(project: Project, commit: str | None) -> FactSet:
 # --- what changed
 
 
-def _compare(before: Side, after: Side, network: str) -> Iterator[Row]:
+def _compare(before: Side, after: Side, network: str) -> Iterator[ChangeRow]:
     changes = History((before.state, after.state)).changes
     for change in sorted(changes, key=lambda entry: (entry.name != "Kubernetes", entry.name.lower())):
         kind = find_direction(change.before, change.after) if change.kind == "upgraded" else change.kind
         users = _list_users(change.name, before, after) if kind == "removed" else ()
         old, new = change.before.removeprefix("v"), change.after.removeprefix("v")
-        yield Row(kind.capitalize(), change.name, old, new, users)
+        yield ChangeRow(kind.capitalize(), change.name, old, new, users)
     for name in sorted(after.state.applications or ()):
         yield from _compare_health(name, before, after)
         yield from _compare_access(name, before, after, network)
     yield from _compare_shares(before.state, after.state)
 
 
-def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
+def _compare_health(name: str, before: Side, after: Side) -> Iterator[ChangeRow]:
     old, _ = _split_state(name, before)
     new, _ = _split_state(name, after)
     if {old, new} <= HEALTH.keys() and old != new:
@@ -402,7 +402,7 @@ def _compare_health(name: str, before: Side, after: Side) -> Iterator[Row]:
             return  # without the nodes' heartbeats, a dump's date may be that of an old restart
         old_word = _word_health(old, before.applications.get(name))
         new_word = _word_health(new, after.applications.get(name))
-        yield Row(area, name, old_word, new_word)
+        yield ChangeRow(area, name, old_word, new_word)
 
 
 def _has_broken_route(application: Application | None) -> bool:
@@ -421,7 +421,7 @@ def _is_between_crashes(application: Application) -> bool:
     return pod is not None and all(each.ready for each in (pod, *application.pods))
 
 
-def _compare_access(name: str, before: Side, after: Side, network: str) -> Iterator[Row]:
+def _compare_access(name: str, before: Side, after: Side, network: str) -> Iterator[ChangeRow]:
     """Yield a change in who reaches an application; without one, whether its files changed at the same version."""
     old_name = find_counterpart(name, before.state)
     _, old_zone = _split_state(old_name, before)
@@ -447,11 +447,11 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
         return
 
     if is_opened(old, new):
-        yield Row("Opened", name, _word_access(old, network), _word_access(new, network))
+        yield ChangeRow("Opened", name, _word_access(old, network), _word_access(new, network))
     elif old and old != new:
-        yield Row("Reached", name, _word_access(old, network), _word_access(new, network))
+        yield ChangeRow("Reached", name, _word_access(old, network), _word_access(new, network))
     elif earlier and later and _has_changed_at_same_version(earlier, later):
-        yield Row("Changed", name)
+        yield ChangeRow("Changed", name)
 
 
 def _has_changed_at_same_version(earlier: Application, later: Application) -> bool:
@@ -485,13 +485,13 @@ def _may_hide(side: Side, access: Access | None, other: Side, other_access: Acce
     return access is None or access.zone == "unknown" or set(access.hosts) < set(other_access.hosts)
 
 
-def _compare_shares(before: State, after: State) -> Iterator[Row]:
+def _compare_shares(before: State, after: State) -> Iterator[ChangeRow]:
     for id_, title in SHARES.items():
         old, new = ((state.measures or {}).get(id_) for state in (before, after))
         if isinstance(old, int | float) and isinstance(new, int | float):
             texts = format_value(old, "ratio"), format_value(new, "ratio")
             if texts[0] != texts[1]:
-                yield Row("Better" if new > old else "Worse", title, *texts)
+                yield ChangeRow("Better" if new > old else "Worse", title, *texts)
 
 
 def _list_users(name: str, before: Side, after: Side) -> tuple[str, ...]:
@@ -501,7 +501,7 @@ def _list_users(name: str, before: Side, after: Side) -> tuple[str, ...]:
     return tuple(user for user in users if user in (after.state.applications or ()))
 
 
-def _warn_of_removals(rows: list[Row]) -> Iterator[str]:
+def _warn_of_removals(rows: list[ChangeRow]) -> Iterator[str]:
     for row in rows:
         if row.users:
             verb = "uses" if len(row.users) == 1 else "use"
@@ -531,7 +531,7 @@ def _word_access(access: Access | None, network: str) -> str:
     return ": ".join(filter(None, (who, hosts))) or "No address"
 
 
-def format_markdown(rows: list[Row]) -> str:
+def format_markdown(rows: list[ChangeRow]) -> str:
     """Return the pull request comment: a title with the most important change, and a table of all."""
     lines = [f"### {_escape(_write_title(rows))}", ""]
     for warning in _warn_of_removals(rows):
@@ -550,7 +550,7 @@ def format_markdown(rows: list[Row]) -> str:
     return "\n".join(lines)
 
 
-def _write_title(rows: list[Row]) -> str:
+def _write_title(rows: list[ChangeRow]) -> str:
     """Return a title like `This adds wiki and upgrades Immich`. If anything becomes public, it says only that."""
     names = {area: [row.name for row in rows if row.area == area] for area in AREAS}
     listed = {area: shorten(names[area], MAX_NAMED) for area in AREAS if names[area]}

@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.cli.terminal.packages import describe_missing, find_missing_here
 from kubefolio.support.errors import SettingsError
 
@@ -27,14 +27,14 @@ def load_engine(name: str) -> Any:  # noqa: ANN401  # a module with `build_site`
     return import_module("kubefolio.engines.zensical.site" if name == "zensical" else "kubefolio.engines.mkdocs.run")
 
 
-def examine_engine(name: str) -> Finding:
+def examine_engine(name: str) -> ResultLine:
     """Return which engine builds the site, and how long it's maintained."""
     if name != "mkdocs":
         load_engine(name)
     text = f"{ENGINES[name]} {version(name)}"
     today = datetime.now(UTC).date()
     if name == "zensical":
-        return Finding("ok", f"{text}, maintained", "Engine")
+        return ResultLine("ok", f"{text}, maintained", "Engine")
     text += f" with Material {version('mkdocs-material')}, maintained until {END.day} {END:%B %Y}"
     step = "Try the next one: kubefolio serve --engine zensical"
-    return Finding("ok" if today <= END else "warning", f"{text}.\n{step}", "Engine")
+    return ResultLine("ok" if today <= END else "warning", f"{text}.\n{step}", "Engine")

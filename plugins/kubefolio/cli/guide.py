@@ -11,7 +11,7 @@ import click
 
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.serve import show_address
-from kubefolio.cli.terminal.output import Finding, show, working
+from kubefolio.cli.terminal.output import ResultLine, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import find_asset
@@ -34,7 +34,7 @@ def guide_command(page: str, port: int | None = None) -> None:
             spinner.close()
             show_address(f"{match[1]}/{path}")
         elif level >= logging.ERROR:
-            show([Finding("error", text)], err=True)
+            show([ResultLine("error", text)], err=True)
 
     with hold_port(port) as listener, ExitStack() as spinner:
         host, held_port = listener.getsockname()

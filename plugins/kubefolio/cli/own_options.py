@@ -14,7 +14,7 @@ import yaml
 
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.setup.writers.join import Edit
-from kubefolio.cli.terminal.finding import INDENT, Finding
+from kubefolio.cli.terminal.finding import INDENT, ResultLine
 from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides
@@ -60,9 +60,9 @@ def to_option(exposure: StatedExposure) -> dict[str, Any]:
     return option
 
 
-def describe_edit(edit: Edit) -> Finding:
+def describe_edit(edit: Edit) -> ResultLine:
     """Return the lines that an edit changes."""
-    return Finding("change", "\n".join((str(edit.file), *edit.list_changed_lines())))
+    return ResultLine("change", "\n".join((str(edit.file), *edit.list_changed_lines())))
 
 
 def place_line(line: str, cluster: str = "") -> str:

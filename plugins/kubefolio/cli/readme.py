@@ -11,10 +11,10 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.options import CONFIG, site_options
-from kubefolio.cli.readme_regions import Readme, find_stale, read_readme
+from kubefolio.cli.readme_regions import MarkedFile, find_stale, read_readme
 from kubefolio.cli.reviewing.waiting import describe_waiting
 from kubefolio.cli.site import OwnSite, open_site
-from kubefolio.cli.terminal.output import Finding, count, show
+from kubefolio.cli.terminal.output import ResultLine, count, show
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.model.zones import has_only_git
@@ -43,7 +43,7 @@ def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) 
         ctx.with_resource(override(sources=["."]))
     site = open_site()
     stale = [find_stale(readme, site.build) for readme in readmes]  # all of them, before the first is written
-    findings: list[Finding] = []
+    findings: list[ResultLine] = []
     for readme, tables in zip(readmes, stale, strict=True):
         if tables and not check:
             readme.write(tables)
@@ -51,27 +51,27 @@ def readme_command(ctx: click.Context, files: tuple[Path, ...], *, check: bool) 
     ctx.exit(show([*findings, *_find_unread(site), *_find_undecided(site)]))
 
 
-def _describe(readme: Readme, tables: Mapping[Region, str], *, is_written: bool) -> Iterator[Finding]:
+def _describe(readme: MarkedFile, tables: Mapping[Region, str], *, is_written: bool) -> Iterator[ResultLine]:
     file = str(readme.path)
     if not tables:
-        yield Finding("ok", f"{count(len(readme.regions), 'region')} up to date", "README", file)
+        yield ResultLine("ok", f"{count(len(readme.regions), 'region')} up to date", "README", file)
     for region in tables:
         name = region.request.table
         if is_written:
-            yield Finding("ok", f"updated the {name}", "README", file, region.line)
+            yield ResultLine("ok", f"updated the {name}", "README", file, region.line)
         else:
             step = _spell_command("readme", file)
             what = "the diagram" if name == "diagram" else f"the table '{name}'"
-            yield Finding("error", f"{what} is out of date", "README", file, region.line, next=step)
+            yield ResultLine("error", f"{what} is out of date", "README", file, region.line, next=step)
 
 
-def _find_unread(site: OwnSite) -> Iterator[Finding]:
+def _find_unread(site: OwnSite) -> Iterator[ResultLine]:
     for cluster in site.edition.clusters:
         if has_only_git(cluster.facts):
-            yield from (Finding("warning", text, "Git") for text in describe_unread(cluster.facts))
+            yield from (ResultLine("warning", text, "Git") for text in describe_unread(cluster.facts))
 
 
-def _find_undecided(site: OwnSite) -> Iterator[Finding]:
+def _find_undecided(site: OwnSite) -> Iterator[ResultLine]:
     names = site.edition.names
     shown = [cluster.facts for cluster in site.edition.clusters]
     if not names:
@@ -83,9 +83,9 @@ def _find_undecided(site: OwnSite) -> Iterator[Finding]:
         yield replace(describe_waiting(waiting), next=step)
     elif waiting.aliases:
         text = f"{len(waiting.aliases)} to review; until then, private ones are left out"
-        yield Finding("warning", text, "Names", next=step)
+        yield ResultLine("warning", text, "Names", next=step)
     elif any(group.new for group in list_groups(names) if group.kind == "nodes"):
-        yield Finding("warning", "private until you review them", "Nodes", next=step)
+        yield ResultLine("warning", "private until you review them", "Nodes", next=step)
 
 
 def _spell_command(*arguments: str) -> str:

@@ -16,7 +16,7 @@ from kubefolio.pipeline.build import Build
 from kubefolio.rendering.components.notice import site_of
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.rendering.diagram.text import with_html_entities
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.readme.regions import END, START, Region, blank_fences, fill_regions, find_regions
 from kubefolio.rendering.readme.tables import render_table
 from kubefolio.support.errors import PublishError, SettingsError, SourceError
@@ -31,7 +31,7 @@ _NOT_PUBLIC = "one of these applications isn't public. Correct it, or publish it
 
 
 @frozen
-class Readme:
+class MarkedFile:
     """A Markdown file with regions."""
 
     path: Path
@@ -47,7 +47,7 @@ class Readme:
         write_whole(target, fill_regions(self.text, tables).encode(), mode=stat.S_IMODE(target.stat().st_mode))
 
 
-def read_readme(path: Path) -> Readme:
+def read_readme(path: Path) -> MarkedFile:
     """Return a file with its regions; raise SettingsError if it has none, or a marker has a mistake."""
     data = path.read_bytes()
     with naming(path):
@@ -59,7 +59,7 @@ def read_readme(path: Path) -> Readme:
         raise SettingsError(
             f"{path} has no marked region. Add these two lines where you want the table:\n{START}\n{END}"
         )
-    return Readme(path, text, regions)
+    return MarkedFile(path, text, regions)
 
 
 def _refuse_conflict_outside(text: str, regions: list[Region]) -> None:
@@ -69,7 +69,7 @@ def _refuse_conflict_outside(text: str, regions: list[Region]) -> None:
     refuse_conflict(blank_fences(text))
 
 
-def find_stale(readme: Readme, build: Build) -> dict[Region, str]:
+def find_stale(readme: MarkedFile, build: Build) -> dict[Region, str]:
     """Return the new table of each region that's out of date.
 
     Raises:
@@ -92,20 +92,20 @@ def _render(region: Region, build: Build, place: Place) -> str:
         raise SettingsError(Problem(Severity.ERROR, suggest("cluster", name, clusters), *place))
     cluster = clusters[name]
     _refuse_unread(cluster)
-    world = World(cluster.facts, site_of(cluster, build.site))
+    page_data = PageData(cluster.facts, site_of(cluster, build.site))
     names = build.measured.open_names()
     written = region.request.applications
     unlisted = [each for each in written if not (names.find(each, name) and names.is_public(each))]
-    if unlisted and not isinstance(world.applications, Missing):  # the table says why they weren't read
+    if unlisted and not isinstance(page_data.applications, Missing):  # the table says why they weren't read
         mistakes = [names.judge(each, name) or Problem(Severity.ERROR, _NOT_PUBLIC) for each in unlisted]
         raise SettingsError(*(mistake.at(place) for mistake in mistakes))
     request = replace(region.request, applications=tuple(map(build.edition.spellers[name].refer, written)))
     with use_language(build.site.language):
-        table = attempt(lambda: render_table(world, request))
+        table = attempt(lambda: render_table(page_data, request))
     if isinstance(table, Missing):
         lines = [f"{region.request.table}: {table.missing}"]
-        if world.is_partly_read:  # it names no private file, since the log of CI may be public
-            lines += describe_unread(world.facts)
+        if page_data.is_partly_read:  # it names no private file, since the log of CI may be public
+            lines += describe_unread(page_data.facts)
             lines.append("To see the files: kubefolio doctor (without a site, add --from .)")
         raise SourceError(Problem(Severity.ERROR, "\n".join(lines), *place), table.missing)
     return table

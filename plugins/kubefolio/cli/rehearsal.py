@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.site import OwnSite
-from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.cli.terminal.packages import find_missing_here
 from kubefolio.collect.policy import STRICT, TRIAL
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
@@ -28,7 +28,7 @@ _LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named
 """How MkDocs, Python and mkdocs-macros say so."""
 
 
-def rehearse_build(site: OwnSite) -> list[Finding]:
+def rehearse_build(site: OwnSite) -> list[ResultLine]:
     """Return what would stop a strict build, apart from its sources."""
     if not site.build.left_out.docs.is_dir():
         return []
@@ -50,7 +50,7 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
     is_read = not any(failed_sources(cluster.facts) for cluster in site.edition.clusters)
     findings = []
     for problem in rehearsal.log.reported:
-        finding = Finding.of(problem, "error", "Pages")
+        finding = ResultLine.of(problem, "error", "Pages")
         # Git's plugins warn of a page until it's committed, so also in a hook.
         is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
@@ -61,7 +61,7 @@ def rehearse_build(site: OwnSite) -> list[Finding]:
             findings.append(finding if is_read else replace(finding, level="unverified"))
     has_leak = any(problem.severity is Severity.LEAK for problem in rehearsal.log.reported)
     if rehearsal.public_files and not has_leak:  # which may be in a file's name
-        findings += (Finding("warning", news.text, "Pages") for news in rehearsal.public_files.describe())
+        findings += (ResultLine("warning", news.text, "Pages") for news in rehearsal.public_files.describe())
     return findings
 
 
@@ -69,16 +69,18 @@ def _has_our_plugin(site: OwnSite) -> bool:
     return PLUGIN in list_plugins(site.project.config)
 
 
-def _scan_as_written(site: OwnSite, reason: str) -> Iterator[Finding]:
+def _scan_as_written(site: OwnSite, reason: str) -> Iterator[ResultLine]:
     """Scan the pages as they're written. pre-commit's environment, for one, lacks the site's other plugins."""
     if site.build.site.is_private:
         return
     if _has_our_plugin(site):
-        yield Finding("warning", f"can't be built here, so they're only scanned as they're written\n{reason}", "Pages")
+        yield ResultLine(
+            "warning", f"can't be built here, so they're only scanned as they're written\n{reason}", "Pages"
+        )
     yield from scan_pages(site)
 
 
-def scan_pages(site: OwnSite) -> list[Finding]:
+def scan_pages(site: OwnSite) -> list[ResultLine]:
     """Return an error for each private value in the owner's pages, without building them."""
     docs = site.project.docs
     # As .txt, since archives are unpacked already, and pictures only have their names.
@@ -92,4 +94,4 @@ def scan_pages(site: OwnSite) -> list[Finding]:
         for file, text in pages.items():
             write_whole(Path(folder, file), text.encode())
         report = site.build.scan(Path(folder), ())
-    return [Finding.of(finding.problem, "error", "Pages") for finding in report.findings]
+    return [ResultLine.of(finding.problem, "error", "Pages") for finding in report.findings]

@@ -15,7 +15,7 @@ import click
 from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
-from kubefolio.cli.terminal.output import Finding, show, working
+from kubefolio.cli.terminal.output import ResultLine, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
 from kubefolio.cli.terminal.signals import stopping_once
 from kubefolio.collect.reading.without_waiting import BEING_READ, WAS_READ
@@ -60,7 +60,7 @@ def _mention_pods_history(cluster: KubernetesSettings) -> None:
                 "KUBEFOLIO_HISTORY=~/pod-history.jsonl kubefolio serve",
             )
             text = "The site in your cluster has its own history, so uptime and trends may differ here. To use it:"
-            show([Finding("skipped", text, next="\n".join(steps))], err=True)
+            show([ResultLine("skipped", text, next="\n".join(steps))], err=True)
 
 
 def show_address(url: str) -> None:
@@ -79,7 +79,7 @@ def serve(
     context = click.get_current_context()
     last_level = logging.INFO
     is_open = False
-    before_address: list[Finding] = []
+    before_address: list[ResultLine] = []
 
     def on_log(level: int, text: str) -> None:
         nonlocal last_level, is_open
@@ -91,15 +91,15 @@ def serve(
             show(before_address, err=True)
             when_built(match[1])
         elif text.endswith(BEING_READ) and not is_open:
-            before_address.append(Finding("skipped", text))
+            before_address.append(ResultLine("skipped", text))
         elif text.endswith((BEING_READ, WAS_READ)):
-            show([Finding("ok" if text.endswith(WAS_READ) else "skipped", text)], err=True)
+            show([ResultLine("ok" if text.endswith(WAS_READ) else "skipped", text)], err=True)
         elif text == "Reloading browsers" and not has_stopped:
-            show([Finding("ok", "Updated")])
+            show([ResultLine("ok", "Updated")])
             when_updated()
         elif level >= logging.WARNING:
             with context.scope(cleanup=False):  # a request for a missing page is logged in its own thread
-                show([Finding("error" if level > logging.WARNING else "warning", text)], err=True)
+                show([ResultLine("error" if level > logging.WARNING else "warning", text)], err=True)
 
     with stopping_once(), listener or hold_port(None) as held, ExitStack() as spinner:
         host, port = held.getsockname()

@@ -17,7 +17,7 @@ from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_today, propose_rows
-from kubefolio.cli.terminal.output import Finding, count
+from kubefolio.cli.terminal.output import ResultLine, count
 from kubefolio.config.project import load_project
 from kubefolio.measures.part_and_total import list_names
 from kubefolio.support.language import tr_known, use_language
@@ -49,29 +49,29 @@ def count_proposals() -> int:
     return sum(bool(number.measure) for number in numbers) + sum(bool(row.measure) for row in rows)
 
 
-def list_proposals() -> list[Finding]:
+def list_proposals() -> list[ResultLine]:
     """Return what to write for each number that a measure can check."""
     numbers, rows = _find_unclaimed()
     findings = [_propose(number) for number in numbers if number.measure]
     unmeasured = len(numbers) - len(findings)
     findings += propose_rows(rows)
     if not findings:
-        findings.append(Finding("ok", "Found no number that needs a claim"))
+        findings.append(ResultLine("ok", "Found no number that needs a claim"))
     if unmeasured:
         text = f"There's no measure for {count(unmeasured, 'other number')}. You can add your own to measures.yml"
-        findings.append(Finding("skipped", text))
+        findings.append(ResultLine("skipped", text))
     return findings
 
 
-def _propose(number: Found) -> Finding:
+def _propose(number: Found) -> ResultLine:
     if number.claim:
         how = f"Link it: [{number.text}](claim:{number.claim})"
     else:
         how = f'Claim it: measure: {number.measure}, expect: "{number.expect}"'
-    return Finding("skipped", f'"{number.text}"\n{how}', "Claims", number.place.file, number.place.line)
+    return ResultLine("skipped", f'"{number.text}"\n{how}', "Claims", number.place.file, number.place.line)
 
 
-def ask_about_proposals() -> list[Finding]:
+def ask_about_proposals() -> list[ResultLine]:
     """Show each proposal with today's value, and save the accepted ones at the end."""
     site = open_site()
     pages = dict(zip(list_pages(site.project), read_pages(site.project), strict=True))
@@ -88,7 +88,7 @@ def ask_about_proposals() -> list[Finding]:
         if accepted_rows := ask_about_rows(rows, site):
             results[page] = accepted_rows
     if not (accepted or results):
-        return [Finding("skipped", "Nothing was changed")]
+        return [ResultLine("skipped", "Nothing was changed")]
 
     from kubefolio.cli.claim_edits import plan_claims, plan_links  # noqa: PLC0415  # `check` starts faster without
 
@@ -102,7 +102,7 @@ def ask_about_proposals() -> list[Finding]:
     added = count(len(new), "claim")
     if results:
         added += f" and {count(sum(map(len, results.values())), 'result')}"
-    return [Finding("ok", f"Added {added}. Saved {files}", next="kubefolio build")]
+    return [ResultLine("ok", f"Added {added}. Saved {files}", next="kubefolio build")]
 
 
 def _ask(number: Found, text: str, claims: Mapping[str, Claim], site: OwnSite) -> Claim | None:

@@ -80,5 +80,5 @@ SNAPSHOT = Policy(uses_earlier_data=False)
 """For `snapshot`, which must only save what was read now."""
 COMPARISON = Policy(is_inspection=True, uses_earlier_data=False)
 """For `diff`."""
-GLANCE = Policy(is_inspection=True, uses_earlier_data=False, saves_last_data=False)
+UNSAVED = Policy(is_inspection=True, uses_earlier_data=False, saves_last_data=False)
 """For a command that asks a source about one thing."""

@@ -14,7 +14,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.collect.options import CollectingOptions
-from kubefolio.collect.policy import GLANCE, Policy
+from kubefolio.collect.policy import UNSAVED, Policy
 from kubefolio.collect.reading.fallback import open_fallback, open_untracked
 from kubefolio.collect.reading.last_data import LastData
 from kubefolio.collect.reading.late_metrics import NOT_YET, LateMetrics, LiveFacts
@@ -114,10 +114,10 @@ def read_clusters(
     return tuple(readings)
 
 
-def glance_at(project: Project, sources: SourcesSettings, report: ReportProblems = ignore) -> FactSet:
+def read_without_saving(project: Project, sources: SourcesSettings, report: ReportProblems = ignore) -> FactSet:
     """Return what these sources give now, instead of the site's own. Nothing is saved."""
     with_sources = project.with_settings(sources=sources, clusters={}, history="")
-    (reading,) = read_clusters(with_sources, NOTHING_MORE, GLANCE, report)
+    (reading,) = read_clusters(with_sources, NOTHING_MORE, UNSAVED, report)
     return reading.cluster.facts
 
 

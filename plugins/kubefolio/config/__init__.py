@@ -1,7 +1,7 @@
 """Load and validate the owner's options, from `mkdocs.yml`, `public.yml` and the environment.
 
-Read `settings.Settings` first, which has the options, and then `load.load_settings`, which is how a build gets them.
-`mkdocs_yml.read_config` reads the rest of the site's configuration without MkDocs, also from `zensical.toml`.
+Read `settings.Settings` first, which has the options, and then `project.load_project`, which is how a command gets
+them, together with the rest of the site's configuration. That's read without MkDocs, also from `zensical.toml`.
 
 Terms:
 
@@ -11,9 +11,10 @@ Terms:
 
 Rules:
 
-- Get a site's settings from `load.load_settings`. `load.parse_settings` alone applies no overrides, translates no old
-  options, and doesn't read `public.yml`.
-- With several clusters, call `settings.Settings.of_cluster` before you use a cluster's sources, snapshot or history.
+- Load a `project.Project` once, and pass it on. Load it again only after writing one of the site's files.
+- `load.load_settings` is for code that only needs options. `load.parse_settings` alone applies no overrides, and
+  doesn't read `public.yml`.
+- With several clusters, call `of_cluster` before you use a cluster's sources, snapshot or history.
 - A mistake raises `support.errors.SettingsError`. An unknown option is a mistake.
 - A new option also needs a row in `guide/docs/reference/options.md`, and then `make schemas`.
 - If an option names a file to read, see that it's in `load.PATH_OPTIONS`, or a preview won't watch that file.

@@ -1,10 +1,10 @@
 """Connect the pipeline to a site generator, which the code calls an *engine*.
 
-Read `mkdocs.plugin.KubefolioPlugin` first, which calls the steps of `pipeline.content.Content` from MkDocs' events,
+Read `mkdocs.plugin.KubefolioPlugin` first, which calls the steps of `pipeline.build.Build` from MkDocs' events,
 and then `mkdocs.gate.GatePlugin`, which scans the finished site. ProperDocs runs the same plugins.
 
 Zensical can't run our plugins, but it does run Markdown extensions and macros. So `zensical.site.build_site` writes a
-temporary project with the owner's pages and the generated ones, and fills in claims and measures through those.
+temporary workspace with the owner's pages and the generated ones, and fills in claims and measures through those.
 
 The *preview* is the site that `serve` shows. With MkDocs, it shows a saved page first, and then builds the whole site
 in the background. These modules in `mkdocs/` do that:

@@ -20,6 +20,6 @@ Rules:
 - A new field needs a default that says nothing false about older snapshots: see `CONTRIBUTING.md`. A field that
   changes its name, type or meaning needs a step in `migrations/`.
 - `factset.once` caches a function's result with the facts. All callers share that result, so don't change it.
-- This package only imports `core`. The exception is `migrations/kinds.py`, because only the integrations know the CRD
-  of a kind that an old snapshot lacks.
+- This package only imports `support`. The exception is `migrations/kinds.py`, because only the integrations know the
+  CRD of a kind that an old snapshot lacks.
 """

@@ -149,7 +149,7 @@ class ApplicationSet(Namespaced, frozen=True):
     """The fixed words that begin and end the names of its Applications."""
 
 
-class Project(Namespaced, frozen=True):
+class AppProject(Namespaced, frozen=True):
     """An Argo CD AppProject. Roles and tokens are not read."""
 
     any_destination: Public[bool | Missing] = NOT_RECORDED

@@ -350,7 +350,7 @@ class ApplicationHistory(msgspec.Struct, frozen=True):
     months: Public[tuple[MonthlyChanges, ...] | Missing] = NOT_RECORDED
 
 
-class History(msgspec.Struct, frozen=True):
+class CommitHistory(msgspec.Struct, frozen=True):
     applications: Public[tuple[ApplicationHistory, ...]]
     commits: Public[int | Missing] = NOT_RECORDED
     complete: Public[bool | Missing] = NOT_RECORDED

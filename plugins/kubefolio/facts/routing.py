@@ -21,7 +21,7 @@ class ParentRef(Namespaced, frozen=True, omit_defaults=True):
     """None if no controller has said so."""
 
 
-class Target(msgspec.Struct, frozen=True, omit_defaults=True):
+class RoutedTo(msgspec.Struct, frozen=True, omit_defaults=True):
     """The port of a Service that a rule names."""
 
     backend: Public[Backend]
@@ -48,7 +48,7 @@ class RoutePath(msgspec.Struct, frozen=True, omit_defaults=True):
     path: Private[Untrusted] = Untrusted("")
     """Empty for every path."""
     match: Public[PathMatch] = "prefix"
-    targets: Private[tuple[Target, ...]] = ()
+    targets: Private[tuple[RoutedTo, ...]] = ()
 
 
 class RouteRule(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -63,7 +63,7 @@ class RouteRule(msgspec.Struct, frozen=True, omit_defaults=True):
     clients: Public[Clients] = "any"
     pattern_domain: Private[Untrusted] = Untrusted("")
     """A wildcard around all hosts of the regular expression, as in `*.example.com`; empty for any."""
-    targets: Private[tuple[Target, ...]] = ()
+    targets: Private[tuple[RoutedTo, ...]] = ()
     """Without TraefikServices, and without the default backend of an Ingress that has rules."""
     crosses_namespaces: Public[bool] = False
     """Whether its references need Traefik's `allowCrossNamespace`."""

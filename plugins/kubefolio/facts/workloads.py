@@ -78,7 +78,7 @@ class Container(msgspec.Struct, frozen=True):
     """Whether it's an init container that keeps running."""
 
 
-class Change(msgspec.Struct, frozen=True):
+class ObjectChange(msgspec.Struct, frozen=True):
     """Who changed an object, according to `metadata.managedFields`."""
 
     manager: Name[Untrusted]
@@ -106,7 +106,7 @@ class Workload(Tracked, frozen=True):
     """None if it depends on the service account."""
     host_pid: Public[bool] = False
     scraped: Public[bool] = False
-    last_change: Public[Change | None] = None
+    last_change: Public[ObjectChange | None] = None
     """Apart from its status and its number of pods."""
     enforces_policies: Public[bool | None] = False
     """The argument `--enable-network-policy`, as of the Amazon VPC CNI's agent; None if its value isn't known."""

@@ -11,7 +11,7 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import GatewayListener, IstioGateway, Route, Service
-from kubefolio.facts.routing import PathMatch, RoutePath, Target
+from kubefolio.facts.routing import PathMatch, RoutedTo, RoutePath
 from kubefolio.integrations import external_dns
 from kubefolio.integrations.listeners import IN_MESH, NO_GATEWAY, NO_LISTENER, attach_to_listeners
 from kubefolio.integrations.shared.addresses import find_service
@@ -93,14 +93,14 @@ def _read_uri(uri: _UriWire) -> tuple[str, PathMatch]:
     return (uri.exact, "exact") if uri.exact else (uri.prefix or "", "prefix")
 
 
-def _list_targets(namespace: str | None, rule: _HttpWire) -> Iterator[Target]:
+def _list_targets(namespace: str | None, rule: _HttpWire) -> Iterator[RoutedTo]:
     """Yield the ports that a rule names. Beside a destination with a weight, one without gets no requests."""
     is_weighted = any(target.weight for target in rule.route or ())
     for target in rule.route or ():
         destination = target.destination or _DestinationWire()
         port = (destination.port or _NumberWire()).number
         for service in _read_destinations(namespace, [destination.host] if destination.host else []):
-            yield Target(service, Text(str(port or "")), is_idle=is_weighted and not target.weight)
+            yield RoutedTo(service, Text(str(port or "")), is_idle=is_weighted and not target.weight)
 
 
 def _read_certificates(servers: list[_ServerWire] | None) -> tuple[ConfigUse, ...]:

@@ -10,7 +10,7 @@ from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Service
-from kubefolio.facts.routing import ParentRef, RoutePath, RouteRule, Target
+from kubefolio.facts.routing import ParentRef, RoutedTo, RoutePath, RouteRule
 from kubefolio.facts.values import dotted, string
 from kubefolio.integrations.listeners import REFUSED
 from kubefolio.integrations.shared.addresses import classify_clients
@@ -68,7 +68,7 @@ def _read_paths(
     """Return the path of a Route. A port's name is that of the Service's port, while a number is that of the pods."""
     port_name = Text(port if isinstance(port, str) and not port.isdigit() else "")
     idle = find_idle(namespace, [reference for reference in (*others, main) if reference])
-    targets = (Target(each, port_name, is_idle=each in idle) for each in _read_backends(namespace, others, main))
+    targets = (RoutedTo(each, port_name, is_idle=each in idle) for each in _read_backends(namespace, others, main))
     return (RoutePath(Text(path or ""), targets=tuple(targets)),)
 
 

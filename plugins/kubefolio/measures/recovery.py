@@ -33,7 +33,7 @@ from kubefolio.facts.past.history import NO_HISTORY, History, Values
 from kubefolio.measures.base import DAY_MIN, Bounds, Form, Measure, Windowed, describe_minutes
 from kubefolio.measures.coverage import qualify_value
 from kubefolio.model.applications import Application
-from kubefolio.model.data.backup_gaps import Gap, Timeline, find_timeline
+from kubefolio.model.data.backup_gaps import BackupGap, BackupTimeline, find_timeline
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.restores import recall_restores, record_restores
 from kubefolio.model.lookup import index_listed, spell_alone
@@ -68,7 +68,7 @@ def _name_suffix(facts: FactSet, application: Application | None) -> str:
     return f"@{spell_alone(index, application) if has_namesake else application.name}"
 
 
-def _list_timelines(facts: FactSet, application: Application | None) -> list[Timeline | None]:
+def _list_timelines(facts: FactSet, application: Application | None) -> list[BackupTimeline | None]:
     claims = application.claims if application else facts.volume_claims.known
     return [find_timeline(facts, claim) for claim in claims if claim.holds_own_data]
 
@@ -84,7 +84,7 @@ def _write_gap(record: Values, day: date, suffix: str, minutes: Bounds) -> None:
 
 
 def _doubt_interrupted_gaps(
-    record: Values, suffix: str, timelines: list[Timeline], last_seen_run: datetime | None, today: date
+    record: Values, suffix: str, timelines: list[BackupTimeline], last_seen_run: datetime | None, today: date
 ) -> None:
     """Make a recorded gap an upper bound if it may contain a copy that its collection overlooked.
 
@@ -110,7 +110,7 @@ def _doubt_interrupted_gaps(
 
 def _record_gaps(
     record: Values, recorded: Values | None, facts: FactSet, application: Application | None
-) -> list[Timeline | None]:
+) -> list[BackupTimeline | None]:
     """Add the gaps since the last collection that knew every volume's backups, and return those of today.
 
     `recorded` is the record as the last collection left it.
@@ -128,7 +128,7 @@ def _record_gaps(
     for timeline in known:
         saved_until = max(timeline.saved_until, saved_then or timeline.saved_until)  # its last backup may have expired
         age = max(now - saved_until, timedelta())
-        gaps.append(Gap(now, age, age))
+        gaps.append(BackupGap(now, age, age))
         gaps.extend(timeline.list_gaps(seen_at or timeline.known_since, saved_then or timeline.known_since))
     for gap in gaps:
         if now - gap.ended_at < _WINDOW:
@@ -150,7 +150,7 @@ def record_recovery(facts: FactSet, recorded: Values | None, applications: Itera
     return record
 
 
-def _describe_volumes(timelines: list[Timeline | None]) -> str:
+def _describe_volumes(timelines: list[BackupTimeline | None]) -> str:
     """Return which volumes a value covers; empty if all have a backup."""
     known = [timeline for timeline in timelines if timeline]
     if lacking := sum(not timeline.times for timeline in known):

@@ -21,6 +21,6 @@ Rules:
 - A negative verdict needs a complete look: ask `facts.gaps.find_gap` first. No `else` branch may mean "healthy".
 - `NotKnown` has no `value`, so callers must handle it. Some functions raise `NotReadError` instead of returning it.
 - The model runs on private and on redacted facts, and must give the same answers. If an answer depends on a name,
-  use a `Recogniser`, and list it in `roles.py`, which records the answer before redaction.
+  use a `Recogniser`, and list it in `roles.py`, through which `conclude.py` records the answer before redaction.
 - Results are cached with `facts.factset.once` and shared, so don't change them.
 """

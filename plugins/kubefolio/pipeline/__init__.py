@@ -1,27 +1,29 @@
-"""The steps of a build, for every command and engine, and the rules that stop it.
+"""The order of a build, the rules that stop it, and the scan. The pod and every engine take these steps.
 
-Read `content.Content` first, which has the order of the steps. Then read `read.read_site`, which gets the facts and
-redacts them, and `rules.Problem.stops`.
+    project  = load_project(config_file)            # config/project.py   the owner's files and overrides
+    setup    = set_up(project)                      # steps.py            the profile, and what the pages want
+    readings = read_clusters(project, wanted)       # collect/read.py     the sources, or earlier data
+    edition  = make_edition(readings, project)      # collect/assembly.py statements, conclusions, redaction
+    edition  = prepare_for_site(edition, project)   # collect/for_site.py losses and the history
+    left_out = choose_files(setup)                  # authoring/          drafts and private files
+    measured = measure_site(setup, edition)         # steps.py            the numbers
+    written  = read_written(measured, pages)        # steps.py            claims, projects and incidents
+    made     = generate_pages(measured, claims)     # placement.py        the engine then renders all pages
+    leaks    = check_built(measured, folder)        # scan.py             private data in the finished files
+    replace_site(folder)                            # publish/folders.py  only `kubefolio build` does this
 
-`reading/` has the live sources and their fallbacks, `stated/` what the owner states in `mkdocs.yml`, and `recording/`
-the history. `own_pages/` is about the owner's pages, `placement.py` says where ours go, `scan.py` checks the built
-site, and `publish/` puts it in the place of the old one.
+Read `build.Build` first, which calls these from an engine's events, and `rules.py`, which judges their results.
+`check` and `review` go as far as the scan, `doctor` and `readme` as far as the measures, and `snapshot` and `diff` as
+far as `make_edition`. A `Policy` says how the site is being built, such as strictly, as a preview or as a trial.
 
-Terms:
+Write a guard once, at the step where every command that needs it passes:
 
-- A `Policy` says how the site is being built, for example strictly, as a preview, or in a pod that must stay online.
-- To *judge* is to yield a `Problem` for each thing that's wrong. Its severity and the policy decide if the build stops.
-- *Own* and *written* pages are the owner's, and *made* ones are generated. *Stories* are projects, incidents and posts.
-- *Left out* files are those that the engine doesn't get, such as private pages in a public build.
-- *Kept* results are reused between a preview's builds. The *last data* is on disk, and stands in for a failed source.
-- `content.Content.given` is the main site, whose facts a translation uses.
-- *Places* say which generated pages exist, and where.
+- `read_clusters` is for what a source may give, and `make_edition` for all facts that become public.
+- `prepare_for_site` is for facts that pages will show, and `prepare_for_snapshot` for facts that get saved.
+- `steps.refuse_exposed_secrets` is for the site's folder before anything is read, and `rules.py` for its pages.
+- `scan.check_built` is for the files that get published.
 
-Rules:
-
-- Write a guard once, here, where every command and engine passes.
-- Pass problems to `content.Content.report`, which raises a `PublishError` if one stops the build. Don't log them.
-- A step that gets a `warn` function can't stop a build with it. The types in `callbacks.py` give a warning its weight.
-- Make public facts through `edition.make_redactor`, which checks the alias key.
-- A preview or a trial adds nothing to the history: ask `policy.Policy.leaves_traces`.
+To *judge* is to yield a `Problem` for each thing that's wrong. Pass problems to `report`, and don't log them. A build's
+`report` raises a `PublishError` if `collect.policy.Policy.stops_at` one of them. *Written* pages are the owner's, and
+*made* ones are generated. *Kept* results are reused between a preview's builds: see `inputs.py`.
 """

@@ -35,7 +35,7 @@ from kubefolio.pipeline.steps import SiteFacts
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.notice import Site, mark_if_private
+from kubefolio.rendering.components.notice import PageOptions, mark_if_private
 from kubefolio.rendering.markdown_extension import Prose
 from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.pages.moved import list_moved_pages
@@ -255,7 +255,7 @@ class Build:
         return self.measured.edition
 
     @property
-    def site(self) -> Site:
+    def site(self) -> PageOptions:
         """Return the options of the generated pages."""
         return self.measured.site
 

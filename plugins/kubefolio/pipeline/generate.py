@@ -14,7 +14,7 @@ from kubefolio.rendering.components.labels import Labels
 from kubefolio.support.language import use_language
 
 if TYPE_CHECKING:
-    from kubefolio.rendering.components.notice import Site
+    from kubefolio.rendering.components.notice import PageOptions
     from kubefolio.rendering.pages.base import File
 
 
@@ -24,7 +24,7 @@ def measure_each(clusters: Fleet, catalogue: Catalogue = CATALOGUE) -> dict[str,
 
 
 def render(
-    clusters: Fleet, site: Site, ledger: Ledger = NO_CLAIMS, taken: Mapping[str, Taken] | None = None
+    clusters: Fleet, site: PageOptions, ledger: Ledger = NO_CLAIMS, taken: Mapping[str, Taken] | None = None
 ) -> tuple[File, ...]:
     """Return all generated files, sorted by path. The same input gives the same bytes.
 
@@ -33,31 +33,36 @@ def render(
     Raises:
         LedgerError: a claim has an unknown measure, or an expectation that doesn't fit its unit.
     """
-    from kubefolio.rendering.pages.layout import build_world, render_cluster, render_overview, render_shared  # noqa: PLC0415  # slow to import
+    from kubefolio.rendering.pages.layout import build_page_data, render_cluster, render_overview, render_shared  # noqa: PLC0415  # slow to import
 
     site = replace(site, labels=Labels(*clusters))
     with use_language(site.language):
         taken = taken or measure_each(clusters, site.catalogue)
-        worlds = {cluster.name: build_world(cluster, site, ledger, taken[cluster.name]) for cluster in clusters}
+        data_by_cluster = {
+            cluster.name: build_page_data(cluster, site, ledger, taken[cluster.name]) for cluster in clusters
+        }
         files: list[File] = []
         for cluster in clusters:
-            files += render_cluster(cluster, worlds[cluster.name])
+            files += render_cluster(cluster, data_by_cluster[cluster.name])
         if clusters[0].name:
-            files += render_overview(clusters, worlds, site, ledger, measure_fleet(taken))
+            files += render_overview(clusters, data_by_cluster, site, ledger, measure_fleet(taken))
         return tuple(sorted((*files, *render_shared(site)), key=lambda file: file.path))
 
 
-def list_paths(clusters: Fleet, site: Site, ledger: Ledger, taken: Mapping[str, Taken]) -> list[str]:
+def list_paths(clusters: Fleet, site: PageOptions, ledger: Ledger, taken: Mapping[str, Taken]) -> list[str]:
     """Return the paths of the files that `render` returns, without rendering the pages of any cluster."""
     from kubefolio.rendering.pages import layout  # noqa: PLC0415  # slow to import
 
     with use_language(site.language):
-        worlds = {cluster.name: layout.build_world(cluster, site, ledger, taken[cluster.name]) for cluster in clusters}
+        data_by_cluster = {
+            cluster.name: layout.build_page_data(cluster, site, ledger, taken[cluster.name]) for cluster in clusters
+        }
         paths = [file.path for file in layout.render_shared(site)]
         for cluster in clusters:
-            paths += layout.list_cluster_paths(cluster, worlds[cluster.name])
+            paths += layout.list_cluster_paths(cluster, data_by_cluster[cluster.name])
         if clusters[0].name:
             paths += (
-                file.path for file in layout.render_overview(clusters, worlds, site, ledger, measure_fleet(taken))
+                file.path
+                for file in layout.render_overview(clusters, data_by_cluster, site, ledger, measure_fleet(taken))
             )
         return sorted(paths)

@@ -38,8 +38,8 @@ from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.links import refuse_links_out
 from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import world_of
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import page_data_of
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.profile import (
     claim_targets,
@@ -59,7 +59,7 @@ from kubefolio.support.yaml_nodes import child, line_of
 class WrittenSite:
     """What the hand-written pages add to a measured site."""
 
-    site: Site
+    site: PageOptions
     claims: Ledger
     portfolio: Portfolio
 
@@ -95,7 +95,7 @@ def set_up(
     catalogue = wanted.catalogue.with_targets(read_objectives(profile))
     catalogue = replace(catalogue, kinds=_list_kinds(settings, *settings.clusters))
     catalogue.check_badges(settings.badges)
-    site = Site(
+    site = PageOptions(
         edition=settings.edition,
         max_age=read_duration(settings.max_age),
         catalogue=catalogue,
@@ -186,12 +186,13 @@ def read_written(
     claims = targets + read_ledger(measured.project.folder, measured.settings.claims, pages.list_paths(), original)
     projects = pages.list_projects(profile.projects)
     incidents = pages.list_incidents(profile.incidents)
-    worlds = {
-        each.name: world_of(each, measured.site, claims, measured.measurements) for each in measured.edition.clusters
+    data_by_cluster = {
+        each.name: page_data_of(each, measured.site, claims, measured.measurements)
+        for each in measured.edition.clusters
     }
-    world = replace(worlds.pop(measured.subject.name), others=tuple(worlds.values()))
+    page_data = replace(data_by_cluster.pop(measured.subject.name), others=tuple(data_by_cluster.values()))
     portfolio = Portfolio(
-        world,
+        page_data,
         profile,
         projects,
         name,

@@ -21,7 +21,7 @@ _OTHER_PLACES = 3
 """How many more places a finding names."""
 
 
-class Finding(msgspec.Struct, frozen=True, order=True):
+class ScanMatch(msgspec.Struct, frozen=True, order=True):
     """Something in the site that must not be published."""
 
     file: str
@@ -75,12 +75,12 @@ class Finding(msgspec.Struct, frozen=True, order=True):
 class Hit(NamedTuple):
     """A finding in one file, with its value."""
 
-    finding: Finding
+    finding: ScanMatch
     value: str
     """The private part, in a form that's the same in every file."""
 
 
-class Mention(NamedTuple):
+class PrivateMention(NamedTuple):
     """A line of the owner's that has a private name."""
 
     name: str
@@ -94,13 +94,13 @@ class Mention(NamedTuple):
 class Leak:
     """A value in the site, however many files repeat it. Unlike its finding, it must not be logged."""
 
-    finding: Finding
+    finding: ScanMatch
     value: str
     kinds: frozenset[str]
     """All kinds that it was found as."""
-    in_files: tuple[Finding, ...] = ()
+    in_files: tuple[ScanMatch, ...] = ()
     """Its findings in each file of the site."""
-    mention: Mention | None = None
+    mention: PrivateMention | None = None
     """The one line that it stands for, if it's a private name that may only be a word there."""
 
     def reveal(self) -> Leak:

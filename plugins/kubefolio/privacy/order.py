@@ -15,7 +15,7 @@ from kubefolio.facts.failure import Advice, RecordedForecast, Remedy, Step
 from kubefolio.facts.grouping.members import Group
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.recognised import RoleHolders
-from kubefolio.facts.repository import DeclaredApplicationSet, History, WaveStep
+from kubefolio.facts.repository import CommitHistory, DeclaredApplicationSet, WaveStep
 from kubefolio.facts.workloads import Workload
 from kubefolio.privacy.aliases import ALIAS
 
@@ -28,7 +28,7 @@ _SORTED: dict[type, tuple[str, ...]] = {
     DeclaredApplicationSet: ("children",),
     GitopsApplication: ("objects",),
     Group: ("members",),
-    History: ("applications",),
+    CommitHistory: ("applications",),
     QueryResult: ("series",),
     RecordedForecast: ("advice", "tolls"),
     Remedy: ("nodes", "pods"),

@@ -27,7 +27,7 @@ from kubefolio.privacy.names import ADDRESS_SIGN, Names, key_of, name_image, nam
 from kubefolio.privacy.nodes import NodeWords
 from kubefolio.privacy.patterns import SUSPECT, Patterns, is_private_address
 from kubefolio.privacy.shipped import is_on_our_pages
-from kubefolio.privacy.spans import MarkSpans, Span, replace_spans, span_in_bytes
+from kubefolio.privacy.spans import MarkSpans, PrivateSpan, replace_spans, span_in_bytes
 from kubefolio.privacy.transform import Step
 
 _HOST_IN_TEXT = r"(?![({])(?:\([^\s()/]*\)|[^\s\"'<>/:?#,;)\[\]@`|])+(?<=[^\W_]|[)}])"
@@ -196,7 +196,7 @@ class TextRedactor:
         spans = (*self._mark_hidden(text), *self._mark_prose(text))
         return self.text(replace_spans(text, spans))
 
-    def _mark_prose(self, text: str) -> list[Span]:
+    def _mark_prose(self, text: str) -> list[PrivateSpan]:
         """Return the spans of free text that need an alias: private values, unapproved names and private nodes.
 
         A node is also marked by its short name, such as `thorin` for `thorin.example.net`.
@@ -205,7 +205,7 @@ class TextRedactor:
         values_and_names = self._names.marker.mark_prose(text, private_values)
         return [*values_and_names, *self._node_words.mark(text)]
 
-    def _mark_private_values(self, text: str) -> list[Span]:
+    def _mark_private_values(self, text: str) -> list[PrivateSpan]:
         """Return the spans that are private in any kind of text, each with the alias that `text` would give it.
 
         They are the commit hashes of private images, the private values that are known from the facts, the unpublished
@@ -367,7 +367,7 @@ class TextRedactor:
             host = self._alias_host(url["host"].strip("[]"), alias_kind)  # an IPv6 address is in brackets
         return url["head"] + host + self._replace_matches(url["rest"], self._find_known_and_patterns)
 
-    def _mark_url_hosts(self, text: str) -> Iterator[Span]:
+    def _mark_url_hosts(self, text: str) -> Iterator[PrivateSpan]:
         """Yield a span for the host of each URL in a text, unless that host is published or well known.
 
         A URL in a README may lead to anybody's site, so the alias begins with `domain`, and not with `git`.
@@ -379,7 +379,7 @@ class TextRedactor:
             if url and not self._publisher.shows_host(url["host"]):
                 # `text` replaces known values before it looks at URLs, and the host must get the same alias here.
                 host = self._replace_matches(url["host"].strip("[]"), self._find_known)
-                yield Span(*url.span("host"), partial(self._alias_host, host, "domain"))
+                yield PrivateSpan(*url.span("host"), partial(self._alias_host, host, "domain"))
 
     # --- searching
 
@@ -395,7 +395,7 @@ class TextRedactor:
             text = replace_spans(text, spans)
         return text
 
-    def _mark_matches(self, text: str, find: Find) -> Iterator[Span]:
+    def _mark_matches(self, text: str, find: Find) -> Iterator[PrivateSpan]:
         """Run the search `find` on a text's bytes, and yield each match as a span of characters.
 
         A span has a function that returns its alias, so that an alias is only recorded if the span is replaced.

@@ -21,7 +21,7 @@ _BY_STRICTNESS = ("ask", "publish", "alias", "hide")
 
 
 @dataclass
-class Group:
+class NameGroup:
     """Names that are usually decided on together."""
 
     kind: str
@@ -38,11 +38,11 @@ class Group:
         self.answers |= dict.fromkeys(names, INSTEAD.get(self.kind, {"hide": "alias"}).get(answer, answer))
 
 
-def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collection[str] = ()) -> tuple[Group, ...]:
+def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collection[str] = ()) -> tuple[NameGroup, ...]:
     """Return all names of a site by group, with the decision or a suggestion for each."""
     decisions = names.decisions
 
-    def group(kind: str, title: str, every: Iterable[str], decided: str, suggestion: str) -> Group:
+    def group(kind: str, title: str, every: Iterable[str], decided: str, suggestion: str) -> NameGroup:
         answers = dict[str, str]()
         new = set[str]()
         shown_anyway = set(names.named_by_workloads)
@@ -62,7 +62,7 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
             else:
                 answers[name] = "publish" if name in published else suggestion
                 new.add(name)
-        return Group(kind, title, answers, frozenset(new))
+        return NameGroup(kind, title, answers, frozenset(new))
 
     collected = names.found
     images = sorted(set(map(name_image, collected["images"])))
@@ -96,7 +96,7 @@ def select_asked(undecided: Iterable[str], names: Names, shown: Collection[FactS
     return frozenset(name for name in undecided if not ALIAS.search(name) or names.alias_of(name) in asked)
 
 
-def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Names) -> Iterator[Group]:
+def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Names) -> Iterator[NameGroup]:
     """Yield the hosts of each domain. The owner decides on those that the internet reaches: none is suggested."""
     on_internet = _list_internet_hosts(map(locate, shown), names)
     public = Publisher(names.decisions)
@@ -116,7 +116,7 @@ def _group_domains(hosts: Collection[str], shown: Iterable[FactSet], names: Name
                 answers[host] = "alias"
                 if domains.others == "ask":
                     new.add(host)
-        yield Group("domains", f"*.{domain}", answers, frozenset(new), frozenset(inside & on_internet))
+        yield NameGroup("domains", f"*.{domain}", answers, frozenset(new), frozenset(inside & on_internet))
 
 
 def _list_internet_hosts(shown: Iterable[FactSet], names: Names) -> set[str]:
@@ -127,7 +127,7 @@ def _list_internet_hosts(shown: Iterable[FactSet], names: Names) -> set[str]:
     return {plain(host) for way in ways for host in way.hosts} - hidden
 
 
-def _list_refused_hosts(groups: Iterable[Group], names: Names) -> tuple[str, ...]:
+def _list_refused_hosts(groups: Iterable[NameGroup], names: Names) -> tuple[str, ...]:
     """Return the aliases of the hosts on the internet that stay private, so that no later review asks again."""
     refused = set(names.decisions.domains.alias)
     for group in groups:
@@ -149,7 +149,7 @@ def _sort_hosts(hosts: Iterable[str]) -> dict[str, set[str]]:
     return sorted_
 
 
-def make_decisions(groups: Collection[Group], names: Names) -> Decisions:
+def make_decisions(groups: Collection[NameGroup], names: Names) -> Decisions:
     """Return `public.yml` with the answers of a review. Earlier decisions on names that it didn't list stay."""
     earlier = names.decisions
     answers_by_kind = {group.kind: group.answers for group in groups if group.kind != "domains"}
@@ -228,7 +228,7 @@ def _mask_private_registry(name: str, publisher: Publisher) -> str:
     return f"*/{path}" if has_private_registry else name
 
 
-def _decide_other_domains(groups: Iterable[Group], before: Answer) -> Answer:
+def _decide_other_domains(groups: Iterable[NameGroup], before: Answer) -> Answer:
     """Return `domains.others`. A refused host ends `publish`, unless it's on a tailnet, which that never covers."""
     refused = (host for group in groups for host, answer in group.answers.items() if answer == "alias")
     stays_public = before == "publish" and all(map(is_on_tailnet, refused))
@@ -246,7 +246,7 @@ def _decide_whole(answers: dict[str, str] | None, before: Answer, if_mixed: Answ
 
 
 def _choose_domains(
-    groups: Collection[Group], earlier: Iterable[str], decisions: Decisions
+    groups: Collection[NameGroup], earlier: Iterable[str], decisions: Decisions
 ) -> tuple[list[str], list[str]]:
     """Return the domains to publish with their subdomains, and the hosts to publish without.
 

@@ -15,7 +15,7 @@ from kubefolio.support.language import list_languages
 
 _THEMES = ("material", "zensical")
 """Packages whose templates frame our pages."""
-_OF_COMMANDS = ("cli", "scaffold", "assets/deploy")
+_OF_COMMANDS = ("cli", "assets/deploy")
 """Folders that write to the terminal, or files that no site publishes."""
 _DOCSTRING = re.compile(r'\n *"""[^"]*(?:"(?!""$)[^"]*)*"""$', re.MULTILINE)
 _COMMENT = re.compile(r"# (?<![^\n ]# ).*")
@@ -70,7 +70,7 @@ def _encode_in_lowercase(text: str) -> bytes:
 def _read_page_texts() -> str:
     """Return the starter, the templates and the messages, in all languages."""
     texts = [f"{file}\n{_UNPUBLISHED_LINE.sub('', template)}" for file, template in read_starter().items()]
-    texts += sorted(list_scaffolded_lines())
+    texts += sorted(list_starter_lines())
     files = (*_list_our_files(".j2", ".html", ".xml", ".po"), *_list_theme_templates())
     texts += [path.read_text("utf-8", "replace") for path in files]
     for language in list_languages():
@@ -98,9 +98,9 @@ def read_starter() -> dict[str, str]:
 
 
 @cache
-def list_scaffolded_lines() -> frozenset[str]:
+def list_starter_lines() -> frozenset[str]:
     """Return the lines of the pages that `kubefolio init` has in its code, such as a team's home page."""
-    code = "\n".join(file.read_text("utf-8") for file in sorted(package_path("scaffold").rglob("*.py")))
+    code = "\n".join(file.read_text("utf-8") for file in sorted(package_path("cli/setup/writers").rglob("*.py")))
     return frozenset(line.strip() for page in _PAGE_IN_CODE.findall(code) for line in page.splitlines())
 
 

@@ -10,7 +10,7 @@ from functools import cached_property
 import msgspec
 
 from kubefolio.privacy.as_read import compile_with_markup, is_search_index
-from kubefolio.privacy.findings import CREDENTIALS, Finding, Hit, Leak, is_acceptable
+from kubefolio.privacy.findings import CREDENTIALS, Hit, Leak, ScanMatch, is_acceptable
 from kubefolio.privacy.gate import MAX_FINDINGS, Report, Search
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.scripts import DOCUMENTS, find_scripts
@@ -43,15 +43,15 @@ class OwnFiles:
         for path, text in self._texts.items():
             data = text.encode()
             for private in self._search.find(data):
-                finding = Finding(path, private.line + 1, private.kind, private.what, private.form)
+                finding = ScanMatch(path, private.line + 1, private.kind, private.what, private.form)
                 hits.append(Hit(finding, private.identity))
             if path.endswith((".md", *DOCUMENTS)):
                 for script in find_scripts(data):
-                    hits.append(Hit(Finding(path, script.line, "script", script.reason), script.code))  # noqa: PERF401
+                    hits.append(Hit(ScanMatch(path, script.line, "script", script.reason), script.code))  # noqa: PERF401
         return hits
 
     @cached_property
-    def _by_value(self) -> dict[str, list[Finding]]:
+    def _by_value(self) -> dict[str, list[ScanMatch]]:
         return _group(self.hits)
 
     def locate(self, value: str) -> tuple[Place, ...]:
@@ -115,14 +115,14 @@ def is_accepted(leak: Leak, accepted: Collection[str]) -> bool:
     return leak.finding.can_be_accepted and leak.entry in map(str.lower, accepted)
 
 
-def _group(hits: Iterable[Hit]) -> dict[str, list[Finding]]:
+def _group(hits: Iterable[Hit]) -> dict[str, list[ScanMatch]]:
     by_value = defaultdict(list)
     for hit in hits:
         by_value[hit.value].append(hit.finding)
     return dict(by_value)
 
 
-def _is_glued(value: str, by_value: Mapping[str, Sequence[Finding]]) -> bool:
+def _is_glued(value: str, by_value: Mapping[str, Sequence[ScanMatch]]) -> bool:
     """Return whether a value is another one in the same files, joined with its neighbour: `<b>Host</b>nas.lan`."""
     findings = by_value[value]
     if not all(map(_has_no_tags, findings)):
@@ -142,7 +142,7 @@ def _list_parts(value: str, kinds: set[str]) -> Iterator[str]:
         yield value[:-1]
 
 
-def _has_no_tags(finding: Finding) -> bool:
+def _has_no_tags(finding: ScanMatch) -> bool:
     return finding.form.startswith("split") or is_search_index(finding.file)
 
 
@@ -155,7 +155,7 @@ def _gives_away(value: str, kind: str, secret: str) -> bool:
 
 
 def _merge(
-    value: str, findings: Sequence[Finding], kinds: frozenset[str], own: OwnFiles, generated: Collection[str]
+    value: str, findings: Sequence[ScanMatch], kinds: frozenset[str], own: OwnFiles, generated: Collection[str]
 ) -> Leak:
     """Return the findings of one value as one."""
     files = {finding.file for finding in findings}
@@ -177,7 +177,7 @@ def _merge(
     return Leak(finding, value, kinds, tuple(findings))
 
 
-def _rank(finding: Finding) -> tuple[bool, bool, bool, bool, Finding]:
+def _rank(finding: ScanMatch) -> tuple[bool, bool, bool, bool, ScanMatch]:
     """Return a sort key that puts the gravest and plainest finding first."""
     is_page = finding.file.endswith(".html")
     return is_acceptable(finding.kind), finding.kind not in CREDENTIALS, finding.form != "plain", not is_page, finding

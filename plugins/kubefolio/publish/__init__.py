@@ -1,1 +1,16 @@
-"""Publish a built site: replace the old one, name and compress its files for nginx, and build again."""
+"""Put a scanned site in the place of the old one, prepare its files for nginx or for a disk, and build again.
+
+Read `folders.replace_site` first, which is for the site's folder, and then `folders.add_generation`, which is for a
+folder that nginx serves. `loop.build_again` repeats a build in the pod.
+
+Terms:
+
+- A *generation* is one built site below `--into`. The link `current` leads to the one that's served.
+- The *record* says what a build could read, so that the next one can notice a loss.
+- The *seal* marks a finished, scanned public site.
+
+Rules:
+
+- The old site stays as it is until the new one has passed the scan.
+- Nothing scans what this package adds to a site, so add nothing that comes from a cluster or the owner's files.
+"""

@@ -23,7 +23,7 @@ from markdown.preprocessors import Preprocessor
 from markdown.treeprocessors import Treeprocessor
 from markupsafe import Markup
 
-from kubefolio.claims import Verdict
+from kubefolio.claims import ClaimResult
 from kubefolio.claims.check import describe_other_numbers, find_other_numbers
 from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
@@ -36,12 +36,12 @@ from kubefolio.rendering.components.verdict import MY_WORD, render_caveat, rende
 from kubefolio.rendering.escaped_mentions import EscapedMentions
 from kubefolio.rendering.excerpts import ExcerptLinks
 from kubefolio.rendering.macros.unmasking import register_unmasking
-from kubefolio.rendering.mentions import Mention, replace_mentions
+from kubefolio.rendering.mentions import MentionInPage, replace_mentions
 from kubefolio.rendering.own_words import render_private_mark
 from kubefolio.rendering.prompts import remove_prompts
 from kubefolio.rendering.published_todos import find_published_todos
 from kubefolio.rendering.repeated_dates import drop_repeated_dates, drop_repeated_source
-from kubefolio.rendering.results import Results
+from kubefolio.rendering.results import ResultTables
 from kubefolio.rendering.typed_blocks import TypedBlocks
 from kubefolio.support.errors import PageError
 from kubefolio.support.language import use_language
@@ -64,7 +64,7 @@ NO_FRAME = Markup(), Markup()
 class Prose:
     """The names that hand-written pages can refer to, and the errors found in them."""
 
-    verdicts: Mapping[str, Verdict]
+    verdicts: Mapping[str, ClaimResult]
     measured: Mapping[str, Measurement]
     language: str
     frame: Callable[[str], tuple[Markup, Markup]]
@@ -115,7 +115,7 @@ class Prose:
         for problems in (self.errors, self.warnings, self.advice):
             problems[:] = (problem if problem.file else problem.at(page) for problem in problems)
 
-    def _word(self, verdict: Verdict) -> Verdict:
+    def _word(self, verdict: ClaimResult) -> ClaimResult:
         return verdict if self.is_private else word_for_visitors(verdict)
 
     def replace_links(self, html: str, page: str) -> str:
@@ -126,17 +126,17 @@ class Prose:
         """Return HTML with its claims and measures as text, for a menu or an excerpt."""
         quiet = replace(self, errors=[], warnings=[])  # the page itself reports them
 
-        def render_as_text(mention: Mention) -> str:
+        def render_as_text(mention: MentionInPage) -> str:
             return quiet._render_mention(replace(mention, may_link=False), "")  # noqa: SLF001
 
         with use_language(self.language):
             return self.labels.in_html(replace_mentions(html, render_as_text, self._render_caveat))
 
-    def _render_caveat(self, mention: Mention) -> str:
+    def _render_caveat(self, mention: MentionInPage) -> str:
         verdict = self.verdicts.get(mention.name) if mention.kind == "claim" else None
         return render_caveat(verdict) if verdict else ""
 
-    def _render_mention(self, mention: Mention, page: str) -> str:
+    def _render_mention(self, mention: MentionInPage, page: str) -> str:
         name = mention.name
         words = Markup(mention.words)  # noqa: S704  # HTML of the page itself
         if name == MY_WORD:
@@ -165,7 +165,7 @@ class Prose:
         with use_language(self.language):
             try:
                 verdicts = list(map(self._word, self.verdicts.values()))
-                html = Results(verdicts, self.pasts, self.adapt, page, path).replace_tables(html)
+                html = ResultTables(verdicts, self.pasts, self.adapt, page, path).replace_tables(html)
             except PageError as error:
                 self.errors += error.problems
             html = self.labels.in_html(self.replace_links(html, page))

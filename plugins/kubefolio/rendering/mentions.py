@@ -35,7 +35,7 @@ _REST_OF_PHRASE = re.compile(
 
 
 @frozen
-class Mention:
+class MentionInPage:
     """A claim or a measure in a page."""
 
     kind: str
@@ -47,7 +47,7 @@ class Mention:
 
 
 def replace_mentions(
-    html: str, render: Callable[[Mention], str], remark: Callable[[Mention], str] = lambda _mention: ""
+    html: str, render: Callable[[MentionInPage], str], remark: Callable[[MentionInPage], str] = lambda _mention: ""
 ) -> str:
     """Return HTML with each claim and measure replaced, except for examples in code.
 
@@ -66,7 +66,7 @@ def replace_mentions(
             groups = match.groupdict()
             may_link = not ("a" in open_tags or groups.get("as_text"))
             parts.append(html[done : match.start()])
-            mention = Mention(match["kind"], match["name"], groups.get("words", ""), may_link)
+            mention = MentionInPage(match["kind"], match["name"], groups.get("words", ""), may_link)
             parts.append(render(mention))
             done = match.end()
             if remarked := remark(mention):

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from kubefolio.claims import Verdict
+from kubefolio.claims import ClaimResult
 from kubefolio.claims.check import decide, list_targets
 from kubefolio.claims.expectation import Answer, build_test, parse_terms
 from kubefolio.claims.ledger import Claim
@@ -54,7 +54,7 @@ class _Tally(NamedTuple):
     unknown: int
 
 
-def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
+def read_days(verdict: ClaimResult, past: Iterable[State]) -> Days | None:
     """Return a chart of each day's worst value, and how often the target was met; None for text or without a past."""
     taken = verdict.taken
     if not (taken and taken.observed_at) or taken.measure.unit == "text":
@@ -67,7 +67,7 @@ def read_days(verdict: Verdict, past: Iterable[State]) -> Days | None:
     return _chart_days(verdict, taken, ranges)
 
 
-def _read_days_of_all(verdict: Verdict, part: Measurement, first_day: int, past: Sequence[State]) -> Days | None:
+def _read_days_of_all(verdict: ClaimResult, part: Measurement, first_day: int, past: Sequence[State]) -> Days | None:
     """Return the chart of a part's share of its total. Each day is judged by the total that it had."""
     part_name, total_name = split_total(verdict.claim.measure)
     if not total_name or parse_measure_name(total_name).cluster != parse_measure_name(part_name).cluster:
@@ -105,7 +105,7 @@ def _divide(part: DayRange, total: DayRange) -> DayRange:
     return DayRange(min(shares), max(shares), part.low / total.high, part.high / total.low)
 
 
-def _chart_days(verdict: Verdict, taken: Measurement, ranges: Mapping[int, DayRange]) -> Days | None:
+def _chart_days(verdict: ClaimResult, taken: Measurement, ranges: Mapping[int, DayRange]) -> Days | None:
     claim = verdict.claim
     unit = taken.measure.unit
     with_value = {day: seen for day, seen in ranges.items() if _has_value(seen)}
@@ -137,7 +137,7 @@ def _has_value(seen: DayRange) -> bool:
 
 
 def _count_days(
-    verdict: Verdict, taken: Measurement, ranges: Mapping[int, DayRange], on_target: Mapping[int, bool]
+    verdict: ClaimResult, taken: Measurement, ranges: Mapping[int, DayRange], on_target: Mapping[int, bool]
 ) -> _Tally:
     """Count the chart's days since the first value, by whether they met the target.
 
@@ -168,7 +168,7 @@ def _count_days(
     return _Tally(days, len(met), len(missed), len(doubtful), unknown)
 
 
-def _describe_tally(verdict: Verdict, taken: Measurement, tally: _Tally, worst: str) -> tuple[str, str]:
+def _describe_tally(verdict: ClaimResult, taken: Measurement, tally: _Tally, worst: str) -> tuple[str, str]:
     """Return words for the days that met the target, and for those that missed it."""
     is_of_builds = not taken.list_days
     summary = _summarise(tally.met, tally.days, tally.unknown, is_of_builds=is_of_builds)

@@ -8,7 +8,7 @@ from datetime import datetime
 
 from markupsafe import Markup
 
-from kubefolio.claims import Claim, Verdict
+from kubefolio.claims import Claim, ClaimResult
 from kubefolio.claims.ledger import TypedTarget
 from kubefolio.claims.results import (
     Columns,
@@ -25,7 +25,7 @@ from kubefolio.measures import Measurement
 from kubefolio.measures.traffic import describe_probe_share
 from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.encode import encode, fill, render_measurement
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import evidence_of, state_of_verdict, word_verdict
 from kubefolio.rendering.result_days import Days, read_days
 from kubefolio.rendering.templates import environment
@@ -45,7 +45,7 @@ _NOTES = re.compile(r"(notes?|comments?|details?|notas?|comentarios?|detalles?)"
 
 
 @frozen
-class Row:
+class ResultRow:
     """Data of a row in `results.html.j2`."""
 
     title: Markup
@@ -53,7 +53,7 @@ class Row:
     value: Markup
     target: str
     """In the owner's words."""
-    state: State | None
+    state: MarkedState | None
     """None if the value is a claim or a measure without a verdict here."""
     reason: str = ""
     """Why we can't tell, unless the value's qualifier says so."""
@@ -63,10 +63,10 @@ class Row:
 
 
 @frozen
-class Results:
+class ResultTables:
     """Renders the tables of results on a page."""
 
-    verdicts: Collection[Verdict]
+    verdicts: Collection[ClaimResult]
     pasts: Mapping[str, History]
     """The history of each cluster, by its name."""
     adapt: Callable[[str, str], str]
@@ -98,7 +98,7 @@ class Results:
             probe_share=format_percent(probe_share, 0) if probe_share else "",
         )
 
-    def _read_row(self, headings: Sequence[Markup], cells: Sequence[Markup], columns: Columns) -> Row:
+    def _read_row(self, headings: Sequence[Markup], cells: Sequence[Markup], columns: Columns) -> ResultRow:
         value = cells[columns.value]
         target = "" if columns.target is None else strip_markup(cells[columns.target]).strip("-–—")  # noqa: RUF001
         target = _use_signs(target)
@@ -106,7 +106,7 @@ class Results:
         name = find_measure_name(value)
         if not name:
             state = None if is_checked_otherwise(value) else state_of_verdict("stated")
-            return Row(cells[0], notes, Markup(_LINK.sub(r"\1", value)), target, state)  # noqa: S704  # the page's own
+            return ResultRow(cells[0], notes, Markup(_LINK.sub(r"\1", value)), target, state)  # noqa: S704  # the page's own
         units = find_units(cells[0], headings[columns.target or 0], headings[columns.value])
         verdict = self._find_verdict(name, target, units)
         taken = verdict.taken
@@ -124,7 +124,7 @@ class Results:
         is_explained = words or taken.form == "range" or verdict.reason == NO_DATA
         link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, self.page), number)
         cluster = parse_measure_name(taken.measure.id).cluster
-        return Row(
+        return ResultRow(
             title=cells[0],
             notes=notes,
             value=Markup(self.adapt(link, self.page)),  # noqa: S704  # it was HTML before
@@ -136,7 +136,7 @@ class Results:
             probe_share=taken.probe_share,
         )
 
-    def _find_verdict(self, measure: str, target: str, units: Sequence[str]) -> Verdict:
+    def _find_verdict(self, measure: str, target: str, units: Sequence[str]) -> ClaimResult:
         """Return the verdict of a row with this measure and target, if possible of one on this page."""
         rows = [verdict for verdict in self.verdicts if verdict.claim.is_result and verdict.claim.measure == measure]
         same = [verdict for verdict in rows if _has_target(verdict.claim, target)]

@@ -9,8 +9,7 @@ The Git reader has four steps, and each only imports those before it: `gitops/fi
 Terms:
 
 - A *dump* is the saved output of `kubectl get`. *Named* kinds are those in the owner's `kinds` option.
-- In `gitops/`, an `Obj` is a manifest with its file, and a `Build` is the result of rendering a folder or a chart. A
-  `Place` is the name and namespace of a release. The *own* repository is the one that's being read.
+- In `gitops/`, an `Obj` is a manifest with its file. The *own* repository is the one that's being read.
 - In `prometheus/`, a *gap* is a time without samples, and *kept* answers are cached ones about the past.
 
 Rules:
@@ -20,8 +19,8 @@ Rules:
 - `kubernetes.read` and `prometheus.read` return a `Missing` for what failed. `gitops.reader.read` raises a
   `SourceError` instead, which its caller turns into one.
 - The reason in a `Missing` can reach the public site, so it has no address. Give such details to `report`.
-- The facts that you get are private. Pass them through `privacy` before anything public is made of them.
-- Treat all input as hostile. Send requests through `http.Connection`, which limits their time and size, and don't run
-  anything from a repository.
+- The facts that you get are private. Only `collect.assembly.make_edition` makes public ones of them.
+- Treat all input as hostile. Send requests through `http.ServerConnection`, which limits their time and size, and
+  don't run anything from a repository.
 - Draw no conclusions here: this package may not import `model`, `measures` or `claims`.
 """

@@ -77,7 +77,7 @@ class FetchError(Exception):
 
 
 @frozen
-class Connection:
+class ServerConnection:
     """A server, and how to authenticate there; thread-safe."""
 
     base: str

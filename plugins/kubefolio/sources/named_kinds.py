@@ -21,7 +21,7 @@ _MAX_SUGGESTED = 3
 
 
 @dataclass
-class Tally:
+class KindTally:
     """Counts the objects of a kind, and keeps the rows within the bound. The order of adding makes no difference."""
 
     count: int = 0
@@ -38,7 +38,7 @@ class Tally:
             self.rows.append(row)
         self._trim()
 
-    def add_tally(self, other: "Tally") -> None:
+    def add_tally(self, other: "KindTally") -> None:
         """Add the objects of another namespace."""
         self.count += other.count
         self.with_condition += other.with_condition

@@ -1,6 +1,6 @@
-"""Helpers for errors, files, YAML, languages and the cache. They import none of our other packages.
+"""Helpers for problems, files, YAML, languages and the cache. They import none of our other packages.
 
-Read `errors.KubefolioError` first, and then `files.write_whole` and `language.tr`.
+Read `problems.Problem` and `errors.KubefolioError` first, and then `files.write_whole` and `language.tr`.
 
 Terms:
 
@@ -13,6 +13,7 @@ Terms:
 Rules for callers:
 
 - Only raise an error for what stops a run, and say what failed, where, and what to do. An unread fact is a `Missing`.
+- Give a `Problem` its file and line as fields, and not in its message. No code may parse one of our texts.
 - Write files with `files.write_whole`, or several with `files.write_together`, so that none is left half-written.
   Use `git_ignore.py` for a file that nobody should commit.
 - Load YAML through `bounded_yaml.py`, because a few aliases can stand for gigabytes.

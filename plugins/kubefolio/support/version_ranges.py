@@ -23,7 +23,7 @@ _ODD_BOUNDS: dict[tuple[str, tuple[int, ...]], tuple[int, ...]] = {
 
 
 @frozen
-class Comparison:
+class VersionBound:
     """A sign and a bound. If the bound `is_line`, it stands for all versions that begin with its numbers."""
 
     sign: str
@@ -55,7 +55,7 @@ class Comparison:
 class VersionRange:
     """Alternatives, each with comparisons that must all hold."""
 
-    alternatives: tuple[tuple[Comparison, ...], ...]
+    alternatives: tuple[tuple[VersionBound, ...], ...]
 
     def __contains__(self, version: VersionNumber) -> bool:
         """Return whether a version is in the range. A pre-release only is if the alternative names one."""
@@ -67,7 +67,7 @@ class VersionRange:
         return False
 
 
-def _escapes(version: VersionNumber, comparison: Comparison) -> bool:
+def _escapes(version: VersionNumber, comparison: VersionBound) -> bool:
     """Return whether Helm lets a version pass `!=1.2.x`: it only excludes those with the bound's pre-release."""
     lacks_only_patch = len(comparison.bound.numbers) == _COMPLETE - 1
     return comparison.sign == "!=" and lacks_only_patch and version.prerelease != comparison.bound.prerelease
@@ -81,13 +81,13 @@ def parse_range(text: str) -> VersionRange | None:
     return VersionRange(alternatives) if all(alternatives) else None
 
 
-def _parse_alternative(text: str) -> tuple[Comparison, ...]:
+def _parse_alternative(text: str) -> tuple[VersionBound, ...]:
     rest = _FROM_TO.sub(r">=\1 <=\2", text.strip())
     comparisons = []
     while match := _COMPARISON.match(rest):
         sign = _SIGNS.get(match[1], match[1])
         numbers = tuple(map(int, takewhile(str.isdigit, match[2].split("."))))
         numbers = _ODD_BOUNDS.get((sign, numbers), numbers)
-        comparisons.append(Comparison(sign, VersionNumber(numbers, match[3] or ""), len(numbers) < _COMPLETE))
+        comparisons.append(VersionBound(sign, VersionNumber(numbers, match[3] or ""), len(numbers) < _COMPLETE))
         rest = rest[match.end() :]
     return () if rest else tuple(comparisons)

@@ -15,7 +15,7 @@ from kubefolio.cli.deploy.writers.installed_packages import pin_installed
 from kubefolio.cli.deploy.writers.missing_packages import TESTED_ENGINES
 from kubefolio.cli.deploy.writers.packages import read_lock
 from kubefolio.cli.deploy.writers.record import RECORD, read_record
-from kubefolio.cli.deploy.writers.requirements import Line, split_lines
+from kubefolio.cli.deploy.writers.requirements import RequirementLine, split_lines
 from kubefolio.cli.deploy.writers.vendor import list_wheels
 from kubefolio.cli.setup.versions import check_recorded_versions
 from kubefolio.config.load import load_settings
@@ -87,7 +87,7 @@ def test_a_site_for_zensical_records_it_and_its_dependencies():
 
 @pytest.mark.parametrize("engine", TESTED_ENGINES)
 def test_the_range_that_we_tell_people_to_install_has_the_engine_that_we_test(engine):
-    versions = Line(TESTED_ENGINES[engine]).versions
+    versions = RequirementLine(TESTED_ENGINES[engine]).versions
     assert metadata.version(engine) in versions
     assert "99" not in versions
 

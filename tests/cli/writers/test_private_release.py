@@ -13,7 +13,7 @@ from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.push import check_pushed
 from kubefolio.cli.deploy.writers.routing import MIDDLEWARES
-from kubefolio.cli.deploy.writers.values import Target, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, render_settings
 from kubefolio.support.errors import SettingsError
 from tests.deploy.rendered import CHART
 from tests.model import reach
@@ -105,7 +105,7 @@ def test_a_job_for_gitlab_pages_names_the_public_edition_and_is_not_replaced():
 
 def write_private_release():
     VALUES.parent.mkdir()
-    target = Target("", reach.cluster(), is_private=True)
+    target = DeployTarget("", reach.cluster(), is_private=True)
     for path, text in render_settings(target, "docs", "https://github.com/example/portfolio").items():
         Path(path).write_text(text)
 

@@ -13,7 +13,7 @@ from kubefolio.cli.deploy.writers.deploy import build_files, update_site
 from kubefolio.cli.deploy.writers.record import RECORD
 from kubefolio.cli.deploy.writers.requirements import find_own_lines, merge_requirements, split_lines
 from kubefolio.cli.deploy.writers.routing import Routing
-from kubefolio.cli.deploy.writers.values import Target
+from kubefolio.cli.deploy.writers.values import DeployTarget
 from kubefolio.cli.deploy.writers.vendor import list_wheels
 from kubefolio.config.load import load_settings
 from kubefolio.config.project import load_project
@@ -56,7 +56,7 @@ def test_requirements_keep_the_owners_lines_and_lose_our_old_ones(own, ours, new
 
 
 def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
-    current = build_files("argocd", Target("me.example.net", FactSet(), Routing()))
+    current = build_files("argocd", DeployTarget("me.example.net", FactSet(), Routing()))
     (site / "hooks/macro_errors.py").unlink()
     update_site(current | {"Dockerfile": b'ENTRYPOINT ["kubefolio"]\n', "hooks/macro_errors.py": b"# older\n"})
     for path in (".github/workflows/image.yml", "deploy/values.yaml"):

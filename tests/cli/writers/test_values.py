@@ -13,7 +13,7 @@ from kubefolio.cli.deploy.argocd import SiteApplication
 from kubefolio.cli.deploy.values import check_values
 from kubefolio.cli.deploy.writers.entrances import list_entrances
 from kubefolio.cli.deploy.writers.routing import plan_routing
-from kubefolio.cli.deploy.writers.values import Target, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, render_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import Missing
@@ -121,7 +121,9 @@ def test_behind_traefik_the_site_joins_the_mesh_and_is_only_an_exception_for_a_c
     facts = replace(facts, pod_monitors=monitors)
     routing = plan_routing(list_entrances(facts, ADDRESS)[0], ADDRESS, "me", None)
     sources = SourcesSettings(kubernetes=KubernetesSettings(tunnels=("http://cloudflared.tunnel.svc:2000",)))
-    files = render_settings(Target(ADDRESS, facts, routing, sources), "me", "https://github.com/example/portfolio")
+    files = render_settings(
+        DeployTarget(ADDRESS, facts, routing, sources), "me", "https://github.com/example/portfolio"
+    )
     assert yaml.safe_load(files["deploy/values.yaml"]).get("istio") == expected
 
 

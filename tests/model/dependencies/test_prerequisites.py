@@ -7,8 +7,8 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.dependencies.prerequisites import list_by_hand
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.comparisons import read_upstream_crds
@@ -68,7 +68,7 @@ def by_hand(facts):
 
 
 def first_step(facts):
-    world = World(facts, Site(edition="private"))
+    world = PageData(facts, PageOptions(edition="private"))
     return read_texts(render_page(build_pages(world)[0], world).content, ".kf-rebuild li")[0]
 
 
@@ -282,7 +282,7 @@ def test_no_public_fact_or_page_has_these_names(read):
     assert by_hand(facts) == {"keys/strongbox-token", "team/strongbox-token", "safe/unseal-key"}
     redacted = public(facts)
     assert not any(each.name or each.logins for each in seen(redacted.secret_stores, redacted.cluster_secret_stores))
-    texts = [str(encode_snapshot(redacted)), *(str(file.content) for file in render(redacted, Site()))]
+    texts = [str(encode_snapshot(redacted)), *(str(file.content) for file in render(redacted, PageOptions()))]
     for name in ("strongbox", "own-box", "unseal-key", "safe.example.org"):
         assert not any(name in text for text in texts)
 
@@ -295,7 +295,7 @@ def certificate(place):
 
 
 def read_circles(facts):
-    world = World(facts, Site(edition="private"))
+    world = PageData(facts, PageOptions(edition="private"))
     return read_texts(render_page(build_pages(world)[0], world).content, ".kf-rebuild .kf-private li")
 
 

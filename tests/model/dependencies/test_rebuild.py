@@ -12,7 +12,7 @@ from benchmarks.facts import read_objects
 from kubefolio.model.dependencies.graph import list_components
 from kubefolio.model.dependencies.rebuild import list_circles, list_secret_keepers, list_stages
 from kubefolio.model.dependencies.start import index_awaited
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.model.backup_objects import data_mover, shop, volume
@@ -33,7 +33,7 @@ def awaited(facts):
 
 
 def render(objects, edition="private"):
-    world = World(read_objects(objects), replace(SITE, edition=edition, publishes_gaps=False))
+    world = PageData(read_objects(objects), replace(SITE, edition=edition, publishes_gaps=False))
     return render_page(build_pages(world)[0], world).content
 
 
@@ -178,7 +178,7 @@ def test_applications_with_the_same_name_are_told_apart_by_their_namespaces():
 
 
 def test_nothing_is_installed_by_hand_while_argo_cd_is_unread():
-    world = World(without(read_objects(shop()), "argocd_applications"), replace(SITE, edition="private"))
+    world = PageData(without(read_objects(shop()), "argocd_applications"), replace(SITE, edition="private"))
     assert "Install by hand" not in render_page(build_pages(world)[0], world).content
 
 

@@ -9,7 +9,7 @@ from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snap
 from kubefolio.model.failure.advice import advise
 from kubefolio.model.failure.remedies import add_members, add_replica
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.failure.objects import app, cluster, coredns, node, part_of, requesting, served, stored_app
 from tests.model.failure.test_forecast import SERVER, TWO_NODES, WITH_ETCD
 from tests.model.failure.test_storage_and_operators import EACH, LONGHORN, NODES, operated
@@ -57,7 +57,7 @@ def test_a_cluster_that_survives_gets_no_advice():
 
 def test_advice_is_only_public_with_the_other_weak_points():
     facts = homelab()
-    assert "What would help" not in read(facts, Site())
+    assert "What would help" not in read(facts, PageOptions())
     assert advise(public(facts)) is None
     hiding = Choice(hide=(redactor(facts).names.alias_of("films"),))
     stored = encode_snapshot(public(facts, gaps="publish", names=hiding))

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.failure.losses import forecast_failures
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.failure.objects import app, cluster, deletion_policy, node, stored_app
 from tests.model.manifests import labels, thing
 from tests.model.running import owned_by
@@ -109,7 +109,7 @@ def test_a_pod_on_ceph_only_moves_with_a_shared_volume_that_stays_up(mode, size,
 def test_only_the_users_of_ceph_are_in_doubt_and_the_page_names_them():
     facts = cluster(NODES, ceph(size=1), on_ceph("cellar"), app("blog", "cellar"))
     assert "Can't tell rook-ceph , web It depends on the storage system." in read(facts)
-    assert "1 application is sure to keep running or move" in read(facts, Site())
+    assert "1 application is sure to keep running or move" in read(facts, PageOptions())
 
 
 def test_ceph_may_stop_with_the_zone_that_has_most_of_it():

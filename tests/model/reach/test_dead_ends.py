@@ -14,7 +14,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.reach.dead_ends import is_cut_off
 from kubefolio.model.zones import locate, survey_of
 from kubefolio.rendering.pages.applications.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.prometheus.probes import PublicServices
 from tests.model.manifests import deployment, labels, service, thing
@@ -292,7 +292,7 @@ def test_an_application_is_only_called_open_if_a_way_works(more, words):
 @pytest.mark.parametrize("field", ["services", "pods", "ingresses"])
 def test_the_headline_and_the_summaries_say_that_routes_were_not_checked(field):
     facts = without(read_objects([*SHOP, *WAYS_IN["nginx"], TYPO]), field, cause="forbidden")
-    world = World(facts, PRIVATE)
+    world = PageData(facts, PRIVATE)
     assert "is healthy (routes not checked)" in unescape(show_application(facts, "shop", PRIVATE))
     assert build_pages(world)[0].view.counts == ("1 healthy (routes not checked)",)
     assert "1 healthy (routes not checked)" in unescape(str(draw_map(world, "architecture/")))

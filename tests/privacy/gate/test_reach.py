@@ -10,7 +10,7 @@ import pytest
 
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.decoding import BLOCK, OVERLAP, Unreadable, is_unencoded, read_blocks, read_layers
-from kubefolio.privacy.findings import Finding, Hit
+from kubefolio.privacy.findings import Hit, ScanMatch
 from kubefolio.privacy.gate import Report, Search, search_site
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue, base64_forms, is_distinctive
@@ -128,12 +128,12 @@ PLACES = tuple(Place("a.md", line) for line in range(1, 7))
     ],
 )
 def test_a_finding_says_where_else_it_is(options, end):
-    assert Finding("a.html", 1, "email", "", **options).elsewhere == end
+    assert ScanMatch("a.html", 1, "email", "", **options).elsewhere == end
 
 
 def test_the_report_has_what_is_not_accepted_with_the_owners_lines_first():
     hits = [hit(name) for name in ("a.lan", "b.lan", "c.lan")]
-    hits.append(Hit(Finding("a.jpg", 0, "position", ""), ""))
+    hits.append(Hit(ScanMatch("a.jpg", 0, "position", ""), ""))
     leaks = follow(*hits, texts={"docs/z.md": "c.lan\nb.lan\na.lan"}).values()
     report = report_leaks(Report(1, 0, (), 9), leaks, ["B.lan"])
     assert [str(finding.place) for finding in report.findings] == ["docs/z.md:1", "docs/z.md:3", "a.jpg"]

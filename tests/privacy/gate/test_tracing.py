@@ -3,7 +3,7 @@
 import pytest
 
 from kubefolio.privacy.decisions import Decisions
-from kubefolio.privacy.findings import Finding, Hit
+from kubefolio.privacy.findings import Hit, ScanMatch
 from kubefolio.privacy.gate import Exempt, Report, Search, is_generated, summarise
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.tracing import OwnFiles, trace
@@ -13,7 +13,7 @@ GENERATED = {"checks/index.html"}
 
 
 def hit(value, kind="internal-host", file="notes/index.html", form="plain"):
-    return Hit(Finding(file, 1, kind, "", form), value)
+    return Hit(ScanMatch(file, 1, kind, "", form), value)
 
 
 def follow(*hits, texts=()):
@@ -118,7 +118,7 @@ def test_the_gravest_and_plainest_finding_stands_for_a_value():
     ],
 )
 def test_a_report_ends_with_the_step_that_helps(kind, options, step):
-    findings = (Finding("a.html", 1, "script", ""), Finding("a.html", 1, kind, "", **options))
+    findings = (ScanMatch("a.html", 1, "script", ""), ScanMatch("a.html", 1, kind, "", **options))
     assert (
         summarise(Report(9, 0, findings, 2)) == f"found 2 private values in the site's 9 files. Remove them, or {step}"
     )

@@ -23,7 +23,7 @@ from kubefolio.facts.promql_text import add_matcher
 from kubefolio.measures import Catalogue, Measurement, measure_on_demand
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.result_days import read_days
-from kubefolio.rendering.results import Results
+from kubefolio.rendering.results import ResultTables
 from tests.editions import read_site
 from tests.real.month.cluster import list_objects
 from tests.real.month.events import COLLECTIONS, GOOD_MONTH, QUIET_COLLECTIONS, Event
@@ -170,7 +170,7 @@ class Site:
         assert cluster.past[-1].at == to_time(now), "the collection wasn't recorded"
         measured = measure_on_demand(cluster.facts, edition.adapt(self._catalogue), cluster.past)
         verdicts = check_claims(self._claims, measured)
-        results = Results(verdicts, {"": cluster.past}, lambda html, _page: html, "", "index.md")
+        results = ResultTables(verdicts, {"": cluster.past}, lambda html, _page: html, "", "index.md")
         table = BeautifulSoup(results.replace_tables(self._html), "html.parser")
         rows = {}
         for row, html, verdict in zip(ROWS, table.select("tbody tr"), verdicts, strict=True):

@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.rendering.components.links import DATA, relative
-from kubefolio.rendering.components.notice import Site, build_notices, render_frame
+from kubefolio.rendering.components.notice import PageOptions, build_notices, render_frame
 from tests.rendering.components.inert import take_apart
 from tests.scenarios import SITE, scenario
 from tests.scenarios.moments import NOW
@@ -35,7 +35,7 @@ def below(facts: FactSet, page: str) -> Markup:
     return render_frame(facts, SITE, relative(page, DATA))[1]
 
 
-def texts(facts: FactSet, site: Site = SITE, needs: tuple[str, ...] | None = None) -> list[str]:
+def texts(facts: FactSet, site: PageOptions = SITE, needs: tuple[str, ...] | None = None) -> list[str]:
     return [take_apart(notice).text for notice in build_notices(facts, site, needs)]
 
 
@@ -52,7 +52,7 @@ def test_example_has_a_notice_on_every_page() -> None:
 
 def test_example_is_never_marked_as_old() -> None:
     facts = msgspec.structs.replace(scenario("healthy"), example=True)
-    assert len(texts(facts, Site(now=NOW + timedelta(days=400)))) == 1
+    assert len(texts(facts, PageOptions(now=NOW + timedelta(days=400)))) == 1
 
 
 def test_fallback_notice_is_only_on_pages_with_its_data() -> None:
@@ -82,12 +82,12 @@ def test_sources_that_were_last_read_together_share_a_notice() -> None:
     ],
 )
 def test_notice_about_old_facts_has_their_age(age: timedelta, max_age: timedelta, words: str) -> None:
-    assert texts(scenario("healthy"), Site(now=NOW + age, max_age=max_age)) == [f"This data is {words} old."]
+    assert texts(scenario("healthy"), PageOptions(now=NOW + age, max_age=max_age)) == [f"This data is {words} old."]
 
 
 @pytest.mark.parametrize("age", [timedelta(0), timedelta(hours=24), timedelta(hours=-3)])
 def test_recent_and_future_timestamps_are_not_old(age: timedelta) -> None:
-    assert texts(scenario("healthy"), Site(now=NOW + age)) == []
+    assert texts(scenario("healthy"), PageOptions(now=NOW + age)) == []
 
 
 def test_without_facts_there_is_no_age_and_time() -> None:

@@ -16,7 +16,7 @@ from kubefolio.measures.promql import BY_ID
 from kubefolio.measures.queries import STEP_OF_USE_S, WORKLOAD
 from kubefolio.model.applications import list_with_apart
 from kubefolio.rendering.components.usage import USES, Use
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.scenarios import scenario, without
 from tests.scenarios.moments import NOW
 from tests.scenarios.objects import U, application, found, managed, owned_by, pod, workload
@@ -52,7 +52,7 @@ def points(*values: float | None) -> tuple[Point, ...]:
 
 def used(world: FactSet, name: str) -> tuple[Use, ...]:
     one = next(one for one in list_with_apart(world) if one.name == name)
-    return World(world).usage[one]
+    return PageData(world).usage[one]
 
 
 def test_usage_of_an_applications_workloads_is_summed() -> None:

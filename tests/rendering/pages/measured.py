@@ -12,7 +12,7 @@ from kubefolio.facts.metrics import Point, Series
 from kubefolio.facts.past.history import History, State
 from kubefolio.measures.promql import BY_ID
 from kubefolio.rendering.pages.application.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from tests.model.manifests import deployment, thing
 
@@ -102,6 +102,6 @@ def record(days_ago):
 
 
 def show_application(facts, name, site):
-    world = World(facts, site)
+    world = PageData(facts, site)
     (page,) = (page for page in build_pages(world) if page.view.name == name)
     return render_page(page, world).content

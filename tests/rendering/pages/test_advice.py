@@ -2,8 +2,8 @@
 
 import pytest
 
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.backups import find_backups, find_restores
 from kubefolio.rendering.pages.checks.network import find_isolation
 from kubefolio.rendering.pages.checks.redundancy import find_replicas
@@ -18,7 +18,7 @@ from tests.model.running import conditions, owned_by
 from tests.privacy import public
 from tests.scenarios import without
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 YESTERDAY = "2026-11-21T03:00:00Z"
 WEB = app("web", "cellar")
 PROXY = app("web", "attic", image="traefik:v3")
@@ -179,7 +179,7 @@ NEXT_STEPS = {
 
 @pytest.mark.parametrize(("find", "parts", "right", "wrong"), NEXT_STEPS.values(), ids=NEXT_STEPS)
 def test_the_next_step_of_a_protection_fits_the_cluster(find, parts, right, wrong):
-    step = find(World(cluster(*parts), PRIVATE)).step
+    step = find(PageData(cluster(*parts), PRIVATE)).step
     text = f"{step.title} {step.text}" if step else "no step"
     assert right in text
     assert wrong not in text
@@ -195,5 +195,5 @@ def test_the_next_step_of_a_protection_fits_the_cluster(find, parts, right, wron
     ],
 )
 def test_a_fix_says_if_an_edit_of_the_workload_may_be_undone(objects, is_managed):
-    steps = build_pages(World(cluster(NODES, objects), PRIVATE))[0].view.steps
+    steps = build_pages(PageData(cluster(NODES, objects), PRIVATE))[0].view.steps
     assert any("operator or your distribution" in step.text for step in steps) is is_managed

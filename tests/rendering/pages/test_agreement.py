@@ -8,7 +8,7 @@ import pytest
 from benchmarks.facts import read_objects
 from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Reading
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model import reach
 from tests.model.failure.test_storage_and_operators import LONGHORN, NODES, app, operated, owned_by, stored_app
 from tests.model.manifests import thing
@@ -42,7 +42,7 @@ def test_a_degraded_volume_shows_in_the_private_list_and_fails_its_check():
     checks = read_page(degraded_shop(), "checks")
     assert "Fails for 1" in checks
     assert "1 fails" in checks
-    published = show(public(read_objects(degraded_shop())), Site())
+    published = show(public(read_objects(degraded_shop())), PageOptions())
     assert not any("lacks replicas" in page for page in published.values())
 
 

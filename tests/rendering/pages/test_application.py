@@ -15,9 +15,9 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.promql import BY_ID
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from tests.model.manifests import deployment, thing
 from tests.scenarios import SITE, without
@@ -27,7 +27,7 @@ from tests.scenarios import SITE, without
 def views(edition: str = "private", lacking: str = ""):
     """Return the data of the example's pages, optionally without one kind of fact."""
     facts = without(read_example(), lacking) if lacking else read_example()
-    pages = build_pages(World(facts, Site(edition, SITE.now)))
+    pages = build_pages(PageData(facts, PageOptions(edition, SITE.now)))
     return {page.title: page.view for page in pages}
 
 
@@ -56,7 +56,7 @@ def test_diagram_shows_workloads_by_node_with_their_volumes() -> None:
 def test_workload_version_ignores_sidecars() -> None:
     grafana = deployment("monitoring/stack-grafana", "kiwigrid/k8s-sidecar:1.30.3")
     grafana["spec"]["template"]["spec"]["containers"].append({"image": "grafana/grafana:12.2.1"})
-    (page,) = build_pages(World(read_objects([grafana]), SITE))
+    (page,) = build_pages(PageData(read_objects([grafana]), SITE))
     assert page.view.slice
     assert page.view.slice.floors[0].parts[0].note == "12.2.1"
 
@@ -64,7 +64,7 @@ def test_workload_version_ignores_sidecars() -> None:
 def test_workload_named_after_none_of_its_images_has_the_version_of_its_application() -> None:
     driver = deployment("nfs/csi-nfs-node", "sig-storage/livenessprobe:v2.19.0")
     driver["spec"]["template"]["spec"]["containers"].append({"image": "sig-storage/nfsplugin:v4.12.0"})
-    (page,) = build_pages(World(read_objects([driver]), SITE))
+    (page,) = build_pages(PageData(read_objects([driver]), SITE))
     assert page.view.slice
     assert page.view.slice.floors[0].parts[0].note == "v4.12.0"
 
@@ -74,7 +74,7 @@ def test_nearly_full_volume_is_a_warning() -> None:
     (used,) = (result for result in facts.queries.known if result.id == "volume.used")
     full = (used, BY_ID["volume.size"].answered(used.series))
     facts = msgspec.structs.replace(facts, queries=msgspec.structs.replace(facts.queries, value=full))
-    page = next(page.view for page in build_pages(World(facts, SITE)) if page.title == "vaultwarden")
+    page = next(page.view for page in build_pages(PageData(facts, SITE)) if page.title == "vaultwarden")
     assert "A volume is nearly full" in dict(page.notes)
     assert "A volume is nearly full" not in dict(views()["vaultwarden"].notes)
 
@@ -85,7 +85,7 @@ def test_every_workload_without_its_pods_is_named() -> None:
     waiting["spec"] = {"volumes": [{"persistentVolumeClaim": {"claimName": "data-db-0"}}]}
     database = thing("apps/v1", "StatefulSet", "shop/db", {"replicas": 1}, status={"readyReplicas": 0})
     asked = thing("v1", "PersistentVolumeClaim", "shop/data-db-0", status={"phase": "Pending"})
-    (page,) = build_pages(World(read_objects([deployment("shop/web", ready=0), database, waiting, asked]), SITE))
+    (page,) = build_pages(PageData(read_objects([deployment("shop/web", ready=0), database, waiting, asked]), SITE))
     assert [clue.text for clue in page.view.clues][:2] == ["web: 0 of 1 pods ready", "db: 0 of 1 pods ready"]
     (floor,) = page.view.slice.floors
     assert floor.name == "Not on a node"
@@ -109,7 +109,7 @@ def test_failed_run_of_a_cron_job_is_a_warning() -> None:
             )
             for day, phase in enumerate(phases, start=1)
         ]
-        (page,) = build_pages(World(read_objects([deployment("shop/web"), job, *runs]), SITE))
+        (page,) = build_pages(PageData(read_objects([deployment("shop/web"), job, *runs]), SITE))
         return dict(page.view.notes)
 
     assert notes("Succeeded", "Failed") == {"A job failed": "The last run of backup failed."}
@@ -168,7 +168,7 @@ def test_many_nodes_are_combined_in_the_diagram() -> None:
     copies = tuple(msgspec.structs.replace(first, name=f"{first.name}-{n}", node=f"node-{n}") for n in range(6))
     pods: tuple[Pod, ...] = (*facts.pods.known, *copies)  # type: ignore[arg-type]  # names are texts from outside
     grown = msgspec.structs.replace(facts, pods=msgspec.structs.replace(facts.pods, value=pods))
-    page = next(page.view for page in build_pages(World(grown, SITE)) if page.title == "immich")
+    page = next(page.view for page in build_pages(PageData(grown, SITE)) if page.title == "immich")
     assert page.slice
     assert [floor.name for floor in page.slice.floors] == ["8 nodes"]
     assert page.slice.floors[0].parts[0].note == "v2.9.1, 7 pods"
@@ -177,7 +177,7 @@ def test_many_nodes_are_combined_in_the_diagram() -> None:
 def test_without_a_cluster_the_page_shows_git() -> None:
     facts, none = read_example(), FactSet()
     names = ("declared_applications", "declared_application_sets", "repository", "history")
-    world = World(msgspec.structs.replace(none, **{name: getattr(facts, name) for name in names}), SITE)
+    world = PageData(msgspec.structs.replace(none, **{name: getattr(facts, name) for name in names}), SITE)
     page = next(page.view for page in build_pages(world) if page.title == "immich")
     assert page.slice
     assert (page.condition.says, page.slice.floors[0].name) == ("", "As Git declares it")
@@ -185,7 +185,7 @@ def test_without_a_cluster_the_page_shows_git() -> None:
 
 
 def test_page_stays_small() -> None:
-    world = World(read_example(), SITE)
+    world = PageData(read_example(), SITE)
     sizes = {page.title: len(gzip.compress(render_page(page, world).content.encode())) for page in build_pages(world)}
     assert max(sizes.values()) < 10_000, max(sizes.items(), key=lambda pair: pair[1])
 
@@ -194,12 +194,12 @@ def test_a_finished_job_has_no_pod_on_an_unknown_node() -> None:
     template = deployment("shop/shop")["spec"]
     job = thing("batch/v1", "Job", "shop/shop", template, status={"succeeded": 1})
     stopped = thing("apps/v1", "Deployment", "shop/shop", template | {"replicas": 0})
-    (page,) = build_pages(World(read_objects([stopped, job]), SITE))
+    (page,) = build_pages(PageData(read_objects([stopped, job]), SITE))
     assert [floor.name for floor in page.view.slice.floors] == ["No pod now"]
 
 
 def test_a_commit_in_a_tag_is_cut_to_seven_characters() -> None:
-    (page,) = build_pages(World(read_objects([deployment("shop/shop", f"example/shop:v1.2-{'ab' * 20}")]), SITE))
+    (page,) = build_pages(PageData(read_objects([deployment("shop/shop", f"example/shop:v1.2-{'ab' * 20}")]), SITE))
     assert page.view.slice.floors[0].parts[0].note == "v1.2-abababa"
 
 
@@ -207,7 +207,7 @@ def test_in_another_theme_an_application_links_to_the_list() -> None:
     facts = read_objects([deployment("shop/shop")])
 
     def render(*, look: bool) -> str:
-        world = World(facts, Site("private", look=look, places=Places("cluster/")))
+        world = PageData(facts, PageOptions("private", look=look, places=Places("cluster/")))
         (page,) = build_pages(world)
         return render_page(page, world).content
 

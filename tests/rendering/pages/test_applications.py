@@ -12,7 +12,7 @@ from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.rendering.pages.applications.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.rendering.pages.rendered import pages, seen
 from tests.rendering.single_cluster import render
 from tests.scenarios import LEDGER, SITE
@@ -23,7 +23,7 @@ PAGE = "applications/index.md"
 
 def view(facts: FactSet):
     """Return the list of applications."""
-    return build_pages(World(facts, SITE))[0].view
+    return build_pages(PageData(facts, SITE))[0].view
 
 
 def test_unhealthy_applications_come_first_with_a_reason() -> None:
@@ -58,7 +58,7 @@ def test_team_is_a_column_a_filter_and_a_page() -> None:
         for one in facts.argocd_applications.value
     )
     reading = msgspec.structs.replace(facts.argocd_applications, value=named)
-    world = World(msgspec.structs.replace(facts, argocd_applications=reading), replace(SITE, edition="private"))
+    world = PageData(msgspec.structs.replace(facts, argocd_applications=reading), replace(SITE, edition="private"))
     whole, team = build_pages(world)
     assert "team" in whole.view.columns
     assert "team" in {key for key, _, _ in whole.view.filters}

@@ -6,9 +6,9 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.describe.rendered import read_rendered
-from kubefolio.sources.gitops.files.repository import Build, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import RenderedFolder, UnrenderedChart
 from tests.model.backup_lives import Life, find_night
 from tests.model.backup_objects import CNPG, KOPIUR, k8up, volume
 from tests.model.manifests import deployment, thing
@@ -232,8 +232,8 @@ def test_longhorns_settings_name_its_target(objects, is_named, tmp_path):
     ],
 )
 def test_a_chart_that_helm_rendered_keeps_the_store_in_its_values(chart, values, field):
-    build = Build(rendered=[UnrenderedChart(chart, values=values, release=chart)])
-    (owner,) = getattr(read_rendered(build, Place(chart, "ops")), field)
+    build = RenderedFolder(rendered=[UnrenderedChart(chart, values=values, release=chart)])
+    (owner,) = getattr(read_rendered(build, ReleaseName(chart, "ops")), field)
     assert owner.namespace == "ops"
     assert owner.store.address
 

@@ -14,9 +14,9 @@ import pytest
 from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Missing
 from kubefolio.measures import CATALOGUE
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.badges.files import LABELS, build_files
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.measures.view import build_pages as measures
 from kubefolio.support.errors import SettingsError
@@ -30,7 +30,7 @@ GUIDE = Path(__file__).parents[3] / "guide/docs/reference/your-files.md"
 
 def files(world: str, *badges: str) -> dict[str, str]:
     site = replace(SITE, badges=badges) if badges else SITE
-    return {file.path: file.content for file in build_files(World(scenario(world), site))}
+    return {file.path: file.content for file in build_files(PageData(scenario(world), site))}
 
 
 def title_of(svg: str) -> str:
@@ -52,8 +52,8 @@ def test_default_badges_are_of_what_the_cluster_has_in_three_styles() -> None:
 
 
 def test_badge_markdown_links_to_the_site_and_skips_missing_measures() -> None:
-    def show(site: Site) -> str:
-        world = World(read_example(), site)
+    def show(site: PageOptions) -> str:
+        world = PageData(read_example(), site)
         return unescape(render_page(measures(world)[0], world).content)
 
     page = show(replace(SITE, address="https://docs.example.org/"))
@@ -65,7 +65,7 @@ def test_badge_markdown_links_to_the_site_and_skips_missing_measures() -> None:
 
 
 def test_an_empty_list_makes_none() -> None:
-    made = build_files(World(scenario("healthy"), replace(SITE, badges=())))
+    made = build_files(PageData(scenario("healthy"), replace(SITE, badges=())))
     assert [file.path for file in made] == ["facts.json"]
 
 
@@ -102,7 +102,7 @@ def test_a_badge_of_no_measure_is_one_line() -> None:
 @pytest.mark.parametrize("world", BUILDERS)
 @pytest.mark.slow
 def test_facts_hold_what_the_pages_show(world: str) -> None:
-    taken = World(scenario(world), SITE).measured
+    taken = PageData(scenario(world), SITE).measured
     document = json.loads(files(world)["facts.json"])
     assert [one["id"] for one in document["measures"]] == sorted(taken)
     for one in document["measures"]:

@@ -13,8 +13,8 @@ from kubefolio.facts.metrics import Point, Series
 from kubefolio.measures.promql import BY_ID
 from kubefolio.model.usage.nodes import add_up_weeks
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.chart import WEEK, ChartWindow, draw_chart
+from kubefolio.rendering.components.notice import PageOptions
 from tests.measures.test_owner import ONE, loaded
 from tests.privacy import public
 from tests.rendering.pages.drawn import read_amount, read_charts
@@ -24,7 +24,11 @@ from tests.rendering.pages.test_metrics import APPLICATIONS, PRIVATE, REQUESTED,
 from tests.scenarios.healthy import answer
 
 NAMESPACES = "#applications table:nth-of-type(2)"
-WITHOUT_GAPS = [Site(), Site(has_private_audit=True), Site(has_private_audit=True, publishes_gaps=True)]
+WITHOUT_GAPS = [
+    PageOptions(),
+    PageOptions(has_private_audit=True),
+    PageOptions(has_private_audit=True, publishes_gaps=True),
+]
 SHOP = container(request=512, limit=1024, cores=0.5)
 
 
@@ -35,7 +39,7 @@ def measure(shop=SHOP, diary=SHOP, **usage):
 
 def draw(values, unit):
     points = [Point(NOW - timedelta(hours=len(values) - hour), value) for hour, value in enumerate(values)]
-    (chart,) = read_charts(draw_chart("Load", points, unit, Window(NOW - WEEK, NOW, 3600)), "")
+    (chart,) = read_charts(draw_chart("Load", points, unit, ChartWindow(NOW - WEEK, NOW, 3600)), "")
     return chart
 
 
@@ -136,7 +140,7 @@ def test_usage_and_requests_add_up_by_application_and_by_namespace(table, hidden
     for number, name in enumerate(mibs):
         objects += list_objects(name, [container(request=100 + number, cores=0.05)], namespace=f"team-{number // 2}")
     facts = public(add_week(read_objects(objects), mibs), names=Choice(hide=hidden))
-    page = show(facts, Site(publishes_gaps=True))
+    page = show(facts, PageOptions(publishes_gaps=True))
     rows = read_rows(page, table, *USED, *REQUESTED, part=":is(tbody, tfoot)")
     assert any(re.fullmatch(r"\d+ other \w+", name) for name in rows) == (table == APPLICATIONS)
     for *parts, total in zip(*rows.values(), strict=True):
@@ -176,10 +180,10 @@ def test_requests_limits_and_kills_only_show_if_the_audit_and_the_gaps_are_publi
     usual, changed = measure(), measure(**AUDITED[change])
     for site in WITHOUT_GAPS:
         assert publish(usual, site) == publish(changed, site)
-    assert publish(usual, Site(publishes_gaps=True)) != publish(changed, Site(publishes_gaps=True))
+    assert publish(usual, PageOptions(publishes_gaps=True)) != publish(changed, PageOptions(publishes_gaps=True))
 
 
-@pytest.mark.parametrize("site", [*WITHOUT_GAPS, Site(publishes_gaps=True)])
+@pytest.mark.parametrize("site", [*WITHOUT_GAPS, PageOptions(publishes_gaps=True)])
 def test_so_do_trends_and_the_table_of_containers(site):
     text = publish(measure(killed=["shop"]), site)
     words = ("Trend", "Full in about", "forecast", "Ran out of memory", "Requested", "Limit")
@@ -188,7 +192,7 @@ def test_so_do_trends_and_the_table_of_containers(site):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("site", [*WITHOUT_GAPS, Site(publishes_gaps=True)])
+@pytest.mark.parametrize("site", [*WITHOUT_GAPS, PageOptions(publishes_gaps=True)])
 def test_the_usage_of_a_hidden_application_changes_no_chart_or_table(site):
     usual = publish(measure(), site, hide=("diary",))
     assert publish(measure(mibs={"diary": 1000}, killed=["diary"]), site, hide=("diary",)) == usual
@@ -203,13 +207,13 @@ def test_the_owners_chart_has_no_line_of_a_hidden_application(tmp_path):
     result = replace_fact(answer(chart.query), series=lines)
     facts = replace_fact(facts, queries=replace_fact(facts.queries, value=(*facts.queries.known, result)))
     facts = public(facts, names=Choice(publish=("shop",), hide=("diary",)))
-    (drawn,) = read_charts(show(facts, Site(catalogue=catalogue)), ".kf-own")
+    (drawn,) = read_charts(show(facts, PageOptions(catalogue=catalogue)), ".kf-own")
     assert drawn.words == "All points at 1"
 
 
 def test_a_container_with_a_private_name_is_listed_by_its_alias():
     facts = public(measure(shop=container("payroll")), names=Choice(publish=("shop",)))
-    page = show(facts, Site(publishes_gaps=True))
+    page = show(facts, PageOptions(publishes_gaps=True))
     assert "shop" in read_rows(page, "#fit table")
     assert "payroll" not in page
 
@@ -243,5 +247,5 @@ def test_the_clusters_chart_keeps_its_peak_when_a_node_was_down_for_days():
     [(960 * GIB, {"top": 2857 * GIB}, "2.8 TiB"), (2 * GIB, {"headline": 600 * MIB}, "2,048 MiB")],
 )
 def test_the_axis_has_the_unit_of_the_headline(highest, above, label):
-    chart = draw_chart("Load", [Point(NOW, highest)], "bytes", Window(NOW - WEEK, NOW, 3600), **above)
+    chart = draw_chart("Load", [Point(NOW, highest)], "bytes", ChartWindow(NOW - WEEK, NOW, 3600), **above)
     assert chart.replace("\N{NO-BREAK SPACE}", " ").striptags().startswith(label)

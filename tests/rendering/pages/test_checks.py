@@ -26,8 +26,8 @@ from kubefolio.measures import load_catalogue
 from kubefolio.measures.promql import BY_ID
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.gaps import describe_gaps
 from kubefolio.rendering.pages.checks.network import find_ways_in
 from kubefolio.rendering.pages.checks.redundancy import find_replicas
@@ -53,11 +53,11 @@ Change = Callable[[FactSet], dict[str, Any]]
 def prove(name: str, **changes: Any) -> Proof | None:  # any reading
     """Return the state of a protection in the example, with some facts changed."""
     statement = next(one for one in STATEMENTS if one.id == name)
-    return statement.find(World(msgspec.structs.replace(EXAMPLE, **changes), SITE))
+    return statement.find(PageData(msgspec.structs.replace(EXAMPLE, **changes), SITE))
 
 
-def checks(site: Site, facts: FactSet = EXAMPLE) -> str:
-    world = World(facts if site.is_private else public(facts), site)
+def checks(site: PageOptions, facts: FactSet = EXAMPLE) -> str:
+    world = PageData(facts if site.is_private else public(facts), site)
     return seen(render_page(build_pages(world)[0], world).content).text
 
 
@@ -143,7 +143,7 @@ def test_network_policies_say_whether_anything_enforces_them() -> None:
 def test_unenforced_policies_are_explained_in_the_private_edition_only() -> None:
     flannel = workload("DaemonSet", "kube-flannel", "kube-flannel-ds", "ghcr.io/flannel-io/flannel:v0.27.4")
     facts = msgspec.structs.replace(EXAMPLE, daemon_sets=found(flannel))
-    shown = {edition: checks(Site(edition=edition), facts) for edition in ("private", "public")}
+    shown = {edition: checks(PageOptions(edition=edition), facts) for edition in ("private", "public")}
     assert {edition: "Flannel ignores them here" in text for edition, text in shown.items()} == {
         "private": True,
         "public": False,
@@ -196,13 +196,13 @@ def test_routes_that_pass_without_tls_do_not_show_that_tls_works(tmp_path: Path)
 def test_a_state_only_has_a_beginning_that_the_history_shows(recorded, since) -> None:
     days = [datetime(2025, 10, day, tzinfo=UTC) for day in (17, 18, 19)]
     past = [State(day, checks=state and {"certificates": state}) for day, state in zip(days, recorded, strict=True)]
-    view = build_pages(World(EXAMPLE, replace(SITE, past=History(past))))[0].view
+    view = build_pages(PageData(EXAMPLE, replace(SITE, past=History(past))))[0].view
     assert next(row.since for row in view.rows if row.statement.id == "certificates") == since
 
 
 @pytest.mark.slow
 def test_public_page_names_no_application_that_fails_a_check() -> None:
-    first, *others = map(checks, (SITE, replace(SITE, publishes_gaps=True), Site("private")))
+    first, *others = map(checks, (SITE, replace(SITE, publishes_gaps=True), PageOptions("private")))
     assert not [name for name in ("home-assistant", "paperless-ngx", "kube-prometheus-stack") if name in first]
     assert "13 of 33" in first
     for text in others:
@@ -215,12 +215,12 @@ def test_published_gaps_leave_out_the_policies_of_a_hidden_application() -> None
     spec = {"podSelector": {}, "policyTypes": ["Ingress"], "ingress": [{}]}
     policies = [thing("networking.k8s.io/v1", "NetworkPolicy", f"{name}/all", spec) for name in ("immich", "zorg")]
     facts = read_objects([deployment("immich/immich"), deployment("zorg/zorg"), *policies])
-    gaps = describe_gaps(World(public(facts, names=Choice(hide=("zorg",))), replace(SITE, publishes_gaps=True)))
+    gaps = describe_gaps(PageData(public(facts, names=Choice(hide=("zorg",))), replace(SITE, publishes_gaps=True)))
     assert [policy.namespace for policy in gaps.open_policies] == ["immich"]
 
 
 def test_page_says_if_there_is_no_protection() -> None:
-    assert "No protection was found" in checks(Site(edition="private"), read_world("gke"))
+    assert "No protection was found" in checks(PageOptions(edition="private"), read_world("gke"))
 
 
 def test_page_lists_unread_resources() -> None:
@@ -247,7 +247,7 @@ def test_tls_is_not_seen_to_work_for_all_while_one_route_is_unknown() -> None:
     unknown["metadata"]["namespace"] = "blog"
     blog = (deployment("blog/blog"), service("blog/blog"), unknown)
     facts = reach.cluster(reach.gateway(), reach.route(), *blog)
-    text = checks(Site(edition="private"), facts)
+    text = checks(PageOptions(edition="private"), facts)
     assert text.count("Partly verified") == 2  # in the row, and in the legend
     assert "enough. “Partly verified” means that some of the evidence is missing or out of date. Checked" in text
     assert "works partly" not in text.lower()
@@ -273,7 +273,7 @@ HOST_NETWORK["spec"]["template"]["spec"]["hostNetwork"] = True
 )
 def test_tls_only_works_for_all_if_no_other_application_may_be_exposed(others, state, told) -> None:
     facts = reach.cluster(reach.gateway(), reach.route(), deployment("blog/blog"), service("blog/blog"), *others)
-    proof = find_ways_in(World(facts, SITE))
+    proof = find_ways_in(PageData(facts, SITE))
     assert (proof.state, proof.how.striptags()) == (state, told)
 
 
@@ -296,7 +296,7 @@ def test_tls_is_not_verified_behind_a_tunnel_whose_rules_are_unknown() -> None:
 
 def works_in_full() -> FactSet:
     """Return the example with only those volumes that have all their replicas and a backup."""
-    storage = World(EXAMPLE, SITE).storage
+    storage = PageData(EXAMPLE, SITE).storage
     claims = [claim for claim in EXAMPLE.volume_claims.known if storage.of(claim).last_backup]
     volumes = {volume.name: volume for volume in EXAMPLE.longhorn_volumes.known if volume.robustness == "healthy"}
     claim = next(claim for claim in claims if claim.volume in volumes)
@@ -345,24 +345,24 @@ def test_only_the_private_site_names_the_certificate_that_expires_next():
     )
     private, published = (
         html.unescape(render_page(build_pages(world)[0], world).content)
-        for world in (World(facts), World(public(facts)))
+        for world in (PageData(facts), PageData(public(facts)))
     )
     assert "web/old expired on 5 Jan 2026. Next to expire: web/soon, on 3 Dec" in " ".join(private.split())
     assert "Next to expire" not in published
     assert "expired on" not in published
-    assert "certificate" in " ".join(build_pages(World(facts))[0].keywords).lower()
+    assert "certificate" in " ".join(build_pages(PageData(facts))[0].keywords).lower()
 
 
 @pytest.mark.parametrize(("replicas", "title"), [(1, "Keep volumes on a second node"), (9, "Lower the number")])
 def test_no_rebuild_is_advised_for_one_replica_or_more_than_fit(replicas: int, title: str) -> None:
     volumes = (msgspec.structs.replace(volume, replicas=replicas) for volume in EXAMPLE.longhorn_volumes.known)
-    proof = find_replicas(World(msgspec.structs.replace(EXAMPLE, longhorn_volumes=found(*volumes)), SITE))
+    proof = find_replicas(PageData(msgspec.structs.replace(EXAMPLE, longhorn_volumes=found(*volumes)), SITE))
     assert proof
     assert title in str(proof.step)
 
 
 def test_the_summary_counts_the_rows_by_their_labels() -> None:
-    view = build_pages(World(without(EXAMPLE, "volume_claims", cause="forbidden"), SITE))[0].view
+    view = build_pages(PageData(without(EXAMPLE, "volume_claims", cause="forbidden"), SITE))[0].view
     states = [row.state.text for row in view.rows]
     assert (states.count("Not read"), states.count("Not verified"), states.count("Partly verified")) == (1, 0, 1)
     assert view.heading == f"{states.count('Verified')} of {len(states)} protections verified"
@@ -372,13 +372,13 @@ def test_the_summary_counts_the_rows_by_their_labels() -> None:
 def test_a_gap_does_not_take_the_tls_protection_off_the_page() -> None:
     objects = [reach.NODE, deployment("shop/shop"), deployment("blog/blog"), service("shop/shop"), reach.ingress()]
     facts = read_objects(objects)
-    private = Site(edition="private")
+    private = PageOptions(edition="private")
     assert "Fails for 1" in checks(private, without(facts, "stateful_sets", cause="forbidden"))
     assert "use TLSNot read" in checks(private, without(facts, "services", cause="forbidden"))
 
 
 def test_the_page_says_why_it_has_fewer_applications_than_the_map() -> None:
-    text = " ".join(checks(Site("private")).split())
+    text = " ".join(checks(PageOptions("private")).split())
     assert "The checks cover 33 of the 35 applications. No workload was found for the other 2." in text
     assert "No workload was found for 2 other applications" in text
     assert "12 of 15 exposed applications; 3 with host ports, not checked; 1 gateway isn't counted" in text

@@ -14,11 +14,11 @@ from kubefolio.collect.recording.history import read_example_history
 from kubefolio.facts.base import Missing, Partial, Reading
 from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.workloads import Change
+from kubefolio.facts.workloads import ObjectChange
 from kubefolio.measures import measure_all
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.delivery.view import build_pages
 from kubefolio.rendering.pages.layout import render_page
 from tests.model.manifests import deployment, thing
@@ -32,8 +32,8 @@ EXAMPLE = read_example()
 GITOPS = ("repository", "declared_applications", "declared_application_sets", "history", "documents", "delivery_steps")
 
 
-def show(facts: FactSet, site: Site = SITE) -> str:
-    world = World(facts, site)
+def show(facts: FactSet, site: PageOptions = SITE) -> str:
+    world = PageData(facts, site)
     page = render_page(build_pages(world)[0], world).content
     return " ".join(seen(page.replace("</", " </")).text.split())
 
@@ -60,7 +60,7 @@ def test_differences_without_a_version_are_a_list_after_the_others() -> None:
 def test_manual_change_after_a_deployment_names_the_tool() -> None:
     jellyfin = next(one for one in EXAMPLE.argocd_applications.known if one.name == "jellyfin")
     assert jellyfin.deployed_at
-    edit = Change(U("kubectl-edit"), jellyfin.deployed_at + timedelta(days=1))
+    edit = ObjectChange(U("kubectl-edit"), jellyfin.deployed_at + timedelta(days=1))
     assert "Changed by hand. kubectl-edit changed it on 11 Nov" in show(
         with_("deployments", "jellyfin", last_change=edit)
     )
@@ -97,7 +97,7 @@ def test_cluster_without_argo_cd_and_flux_says_how_its_applications_were_install
     assert "Nothing here is deployed from Git" in text
     assert "Not managed by Git" not in text
     assert "Declared sync order" not in text
-    assert "If everything is down" not in show(without(EXAMPLE, *kinds, cause="absent"), Site("private"))
+    assert "If everything is down" not in show(without(EXAMPLE, *kinds, cause="absent"), PageOptions("private"))
 
 
 def test_without_a_cluster_nothing_is_compared() -> None:
@@ -113,7 +113,7 @@ def test_without_the_repository_the_controllers_status_is_used() -> None:
 
 
 def test_node_addresses_are_private() -> None:
-    assert "192.168.20.11" in show(EXAMPLE, Site("private"))
+    assert "192.168.20.11" in show(EXAMPLE, PageOptions("private"))
     assert "192.168.20.11" not in show(EXAMPLE)
 
 
@@ -175,8 +175,8 @@ def test_what_was_applied_by_hand_is_named_even_if_it_is_much() -> None:
 def test_an_upgrade_with_an_outage_is_told_apart_from_the_deployments() -> None:
     facts = read_example()
     past = read_example_history()
-    world = World(facts, Site("private", past=past), taken=measure_all(facts, past=past))
+    world = PageData(facts, PageOptions("private", past=past), taken=measure_all(facts, past=past))
     text = seen(render_page(build_pages(world)[0], world).content).text
     assert "1 with an outage" in text
     assert "These metrics only count what Argo CD or Flux deployed" in text
-    assert "These metrics only count" not in show(facts, Site("private"))
+    assert "These metrics only count" not in show(facts, PageOptions("private"))

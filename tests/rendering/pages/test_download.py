@@ -10,7 +10,7 @@ from benchmarks.facts import read_objects
 from kubefolio.collect.read import read_example
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.pages.applications.download import build_files
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment, labels
 from tests.scenarios import SITE
@@ -18,7 +18,7 @@ from tests.yaml_text import dump_documents
 
 
 def download(facts):
-    (file,) = build_files(World(facts, SITE))
+    (file,) = build_files(PageData(facts, SITE))
     return io.StringIO(file.content.encode().decode("utf-8-sig"))
 
 
@@ -44,7 +44,7 @@ def test_no_cell_is_a_formula_with_any_separator(team):
 
 
 def test_a_site_without_the_list_has_no_file():
-    assert not build_files(World(read_example(), replace(SITE, places=Places(only=("evidence",)))))
+    assert not build_files(PageData(read_example(), replace(SITE, places=Places(only=("evidence",)))))
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ import msgspec
 import pytest
 
 from kubefolio.facts.repository import ApplicationVersions, EnvironmentVersion, Repository
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.environments.view import build_pages
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import U, found
@@ -16,7 +16,7 @@ from tests.scenarios.objects import U, found
 STAGES = ("dev", "staging", "production")
 
 
-def world_of(versions: dict[str, tuple[str, ...]], names: tuple[str, ...] = STAGES) -> World:
+def world_of(versions: dict[str, tuple[str, ...]], names: tuple[str, ...] = STAGES) -> PageData:
     """Return the facts of these applications and versions; an empty version means not deployed."""
     moved = datetime(2026, 5, 6, tzinfo=UTC)
     rows = [
@@ -35,7 +35,7 @@ def world_of(versions: dict[str, tuple[str, ...]], names: tuple[str, ...] = STAG
     facts = msgspec.structs.replace(
         scenario("healthy"), application_versions=found(*rows), repository=found(repository)
     )
-    return World(facts, SITE)
+    return PageData(facts, SITE)
 
 
 def page(versions: dict[str, tuple[str, ...]], names: tuple[str, ...] = STAGES):
@@ -97,7 +97,7 @@ def test_applications_without_a_version_are_not_called_equal() -> None:
     facts = msgspec.structs.replace(
         scenario("healthy"), application_versions=found(*rows), repository=found(repository)
     )
-    view = build_pages(World(facts, SITE))[0].view
+    view = build_pages(PageData(facts, SITE))[0].view
     assert (view.heading, view.same, [name for name, _, _ in view.unnamed]) == (
         "Git names no versions to compare",
         (),

@@ -5,9 +5,9 @@ import re
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.health import warn_of_single_node
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.dependencies.view import build_pages
 from kubefolio.rendering.pages.templating import render_template
 from tests.model.failure.objects import app, cluster, node, stored_app
@@ -16,7 +16,7 @@ from tests.privacy import public, redactor
 from tests.real.random_clusters import ZONE
 from tests.scenarios import scenario
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 CLIENT = {"name": "main", "image": "example/app:1", "env": [{"name": "URL", "value": "http://ledger.ledger.svc"}]}
 HOMELAB = (
     node("attic") + node("cellar"),
@@ -30,7 +30,7 @@ HOMELAB = (
 
 
 def render(facts, site=PRIVATE):
-    (page,) = build_pages(World(facts, site))
+    (page,) = build_pages(PageData(facts, site))
     return render_template(page.template, page.view)
 
 
@@ -53,7 +53,7 @@ def test_a_closed_row_says_that_the_control_plane_stops():
 
 
 def test_weak_points_are_private_by_default():
-    text = read(cluster(*HOMELAB), Site())
+    text = read(cluster(*HOMELAB), PageOptions())
     assert "No application is sure to survive every possible failure of a node." in text
     assert "attic" not in text
 
@@ -68,11 +68,11 @@ def test_a_hidden_application_is_counted_but_in_no_edge():
 
 def test_an_applications_own_page_agrees():
     facts = cluster(*HOMELAB)
-    world = World(facts, PRIVATE)
+    world = PageData(facts, PRIVATE)
     (photos,) = world.by_name["photos"]
     (note,) = warn_of_single_node(world, photos)
     assert note.text.startswith("If attic fails, it stays down. Its volume is only released")
-    assert list(warn_of_single_node(World(facts, Site()), photos)) == []
+    assert list(warn_of_single_node(PageData(facts, PageOptions()), photos)) == []
 
 
 def test_nothing_is_predicted_without_the_constraints():

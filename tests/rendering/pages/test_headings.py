@@ -7,7 +7,7 @@ from itertools import combinations
 import pytest
 
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.portfolio.home import count_goals, list_goals
 from kubefolio.rendering.portfolio.profile import parse_profile
 from kubefolio.support.language import use_language
@@ -63,7 +63,7 @@ def test_only_the_first_row_says_what_an_uptime_covers(untargeted, heading):
 def test_the_heading_of_targets_is_short_whatever_their_verdicts(language):
     goal, *_ = list_goals(with_targets("healthy"), parse_profile({"targets": TARGETS}), "", lambda _: None)
     young = replace(goal.taken, age=timedelta(days=3))
-    goals = [replace(goal, taken=young, state=State("", tone)) for tone in ("good", "bad", "warn", "quiet")]
+    goals = [replace(goal, taken=young, state=MarkedState("", tone)) for tone in ("good", "bad", "warn", "quiet")]
     with use_language(language):
         headings = [f"<h2>{count_goals(some)}</h2>" for count in (1, 2, 3) for some in combinations(goals, count)]
     assert list_long_headings("".join(headings), language) == []

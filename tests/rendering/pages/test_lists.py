@@ -13,8 +13,8 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot, read_snapshot
 from kubefolio.model.reference import LISTINGS
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.reference.shown import open_lists
 from kubefolio.rendering.reference.table import HtmlTable
 from kubefolio.rendering.reference.wording import word_line
@@ -24,13 +24,13 @@ from tests.model import reach
 from tests.model.manifests import deployment, labels, service, thing
 from tests.privacy import public
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 OPEN = {"reference": "publish", "names": Choice(others="publish"), "domains": Choice(others="publish")}
 
 
 def read_rows(facts, key, site=PRIVATE):
     """Return the text of each row, with a bar between its cells."""
-    rows = open_lists(World(facts, site)).tables[key].rows
+    rows = open_lists(PageData(facts, site)).tables[key].rows
     texts = (
         " | ".join("; ".join(word_line(line, site) for line in cell) for cell in row.cells if cell) for row in rows
     )
@@ -38,11 +38,11 @@ def read_rows(facts, key, site=PRIVATE):
 
 
 def read_gaps(facts, key):
-    return list(open_lists(World(facts, PRIVATE)).describe_gaps([key]))
+    return list(open_lists(PageData(facts, PRIVATE)).describe_gaps([key]))
 
 
 def list_links(facts, site=PRIVATE):
-    lists = open_lists(World(facts, site))
+    lists = open_lists(PageData(facts, site))
     table = HtmlTable(lists, "hosts", lists.tables["hosts"].rows, "", columns=["name"]).render()
     return re.findall('href="(.*?)"', table.unescape())
 
@@ -128,7 +128,7 @@ def test_a_secret_in_git_without_a_known_user_has_a_private_row(tmp_path):
     ]
     published = public(facts, **OPEN)
     assert b"postbox" not in encode_snapshot(published)
-    assert "pull-charts" not in " ".join(open_lists(World(published, Site())).describe_gaps(["secrets"]))
+    assert "pull-charts" not in " ".join(open_lists(PageData(published, PageOptions())).describe_gaps(["secrets"]))
 
 
 def test_git_alone_lists_the_schedules_of_kopiur_and_k8up(tmp_path):
@@ -204,9 +204,9 @@ def test_published_lists_survive_a_snapshot_without_addresses_or_the_audit():
     saved = encode_snapshot(public(read_objects(wiki()), **OPEN))
     facts = public(decode_snapshot(saved), **OPEN)
     assert not re.search(rb"192\.168|tank", saved)
-    assert read_rows(facts, "volumes", Site()) == ["pages | /data in wiki, read-only | NFS"]
-    assert "CPU" not in read_rows(facts, "images", Site())[0]
-    assert "0.5 CPU" in read_rows(facts, "images", Site(publishes_gaps=True))[0]
+    assert read_rows(facts, "volumes", PageOptions()) == ["pages | /data in wiki, read-only | NFS"]
+    assert "CPU" not in read_rows(facts, "images", PageOptions())[0]
+    assert "0.5 CPU" in read_rows(facts, "images", PageOptions(publishes_gaps=True))[0]
 
 
 def test_a_snapshot_loses_its_lists_when_the_owner_takes_the_key_back():
@@ -218,8 +218,8 @@ def test_a_snapshot_loses_its_lists_when_the_owner_takes_the_key_back():
 def test_a_shared_secret_does_not_name_its_hidden_user():
     decisions = OPEN | {"names": Choice(hide=("diary",), others="publish")}
     facts = public(read_objects([*wiki(), *wiki("diary")]), **decisions)
-    assert read_rows(facts, "secrets", Site()) == ["login; Secret | wiki, as variables"]
-    assert len(read_rows(facts, "volumes", Site())) == 1
+    assert read_rows(facts, "secrets", PageOptions()) == ["login; Secret | wiki, as variables"]
+    assert len(read_rows(facts, "volumes", PageOptions())) == 1
 
 
 def test_a_shared_ingress_and_a_shared_certificate_do_not_name_a_hidden_host():
@@ -234,9 +234,9 @@ def test_a_shared_ingress_and_a_shared_certificate_do_not_name_a_hidden_host():
     decisions = OPEN | {"names": Choice(hide=("diary",), others="publish")}
     facts = public(read_objects([*wiki(), *wiki("diary"), shared, *certificates]), **decisions)
     assert "therapy" not in str(facts.reference)
-    assert read_rows(facts, "certificates", Site()) == ["both | wiki.example.org | both"]
-    assert "wiki; Secret | Ingress wiki, for TLS" in read_rows(facts, "secrets", Site())
-    assert "both; Secret | Ingress wiki, for TLS" in read_rows(facts, "secrets", Site())
+    assert read_rows(facts, "certificates", PageOptions()) == ["both | wiki.example.org | both"]
+    assert "wiki; Secret | Ingress wiki, for TLS" in read_rows(facts, "secrets", PageOptions())
+    assert "both; Secret | Ingress wiki, for TLS" in read_rows(facts, "secrets", PageOptions())
 
 
 def test_a_row_without_an_application_is_not_published_beside_a_hidden_one():
@@ -260,8 +260,8 @@ def test_neither_a_token_in_a_url_nor_a_mount_path_that_repeats_its_share_is_pub
     objects = [*wiki(), ingress("wiki.example.org", "/hook_3f2b8c1e-9a4d-4e6f-b7a1-0c5d2e8f9a13")]
     objects[0]["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][0]["mountPath"] = "/mnt/tank/pages"
     facts = public(read_objects(objects), **OPEN)
-    assert read_rows(facts, "hosts", Site())[0].startswith("wiki.example.org/hook_… | ")
-    assert read_rows(facts, "volumes", Site()) == ["pages | NFS"]
+    assert read_rows(facts, "hosts", PageOptions())[0].startswith("wiki.example.org/hook_… | ")
+    assert read_rows(facts, "volumes", PageOptions()) == ["pages | NFS"]
 
 
 def test_the_manual_has_the_columns_of_each_list():
@@ -286,7 +286,7 @@ def behind_listeners(kind="HTTPRoute", path=None, **ports):
 
 
 def list_links_without_the_key(facts):
-    return list_links(public(facts, names=OPEN["names"], domains=OPEN["domains"]), Site())
+    return list_links(public(facts, names=OPEN["names"], domains=OPEN["domains"]), PageOptions())
 
 
 @pytest.mark.parametrize("asked", [{}, {"hostnames": []}, {"hostnames": ["*.example.org"]}])
@@ -334,7 +334,7 @@ def test_a_tunnel_to_a_service_has_the_path_port_and_protocol_of_its_rule(tmp_pa
 def test_a_gateway_uses_a_certificate_once_however_many_listeners_name_it():
     objects = behind_listeners(a=("HTTPS", 443), b=("HTTPS", 443))
     objects[-1]["spec"]["hostnames"].pop()
-    lists = open_lists(World(read_objects(objects), PRIVATE))
+    lists = open_lists(PageData(read_objects(objects), PRIVATE))
     assert HtmlTable(lists, "secrets", lists.tables["secrets"].rows, "").render().unescape().count("for TLS") == 1
 
 
@@ -354,7 +354,7 @@ def test_a_backup_schedule_belongs_to_the_workload_that_mounts_its_claim():
     objects[0]["spec"]["template"]["spec"]["volumes"] = [{"name": "a", "persistentVolumeClaim": {"claimName": "old"}}]
     spec = {"sourcePVC": "old", "trigger": {"schedule": "0 4 * * *"}}
     source = thing("volsync.backube/v1alpha1", "ReplicationSource", "docs/nightly", spec)
-    lists = open_lists(World(read_objects([*objects, *wiki("diary"), source]), PRIVATE))
+    lists = open_lists(PageData(read_objects([*objects, *wiki("diary"), source]), PRIVATE))
     (row,) = lists.tables["schedules"].rows
     assert [application.name for application in lists.find_applications(row.applications)] == ["wiki"]
 

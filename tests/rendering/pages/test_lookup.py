@@ -6,11 +6,11 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.delivery import list_details
 from kubefolio.rendering.pages.applications.download import build_files
 from kubefolio.rendering.pages.applications.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.search_terms import list_keywords
 from tests.model.manifests import deployment, labels, service, thing
@@ -45,7 +45,7 @@ def look_up_shop(world):
 
 
 def test_every_namespace_of_an_application_is_listed():
-    options, cell, keywords, detail = look_up_shop(World(read_spread_shop(), Site(edition="private")))
+    options, cell, keywords, detail = look_up_shop(PageData(read_spread_shop(), PageOptions(edition="private")))
     assert options == ["agents", "agents-old", "shop"]
     assert (cell, keywords[:2], detail) == ("shop agents", ("shop", "agents"), "shop, agents")
 
@@ -53,7 +53,7 @@ def test_every_namespace_of_an_application_is_listed():
 @pytest.mark.parametrize(("decision", "cell"), [("alias", "shop (private)"), ("hide", "shop")])
 def test_a_private_namespace_has_a_label_and_a_hidden_one_is_left_out(decision, cell):
     names = Choice(publish=("shop",), **{decision: ("agents",)})
-    shown = look_up_shop(World(public(read_spread_shop(), names=names), Site()))
+    shown = look_up_shop(PageData(public(read_spread_shop(), names=names), PageOptions()))
     assert shown[1] == cell
     assert "agents" not in repr(shown)
     assert "hidden-" not in repr(shown)

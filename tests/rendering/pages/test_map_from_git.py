@@ -13,7 +13,7 @@ from kubefolio.model.data.storage import name_class
 from kubefolio.model.zones import locate
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.application.floors import list_floors
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.sources.gitops.files.settings import GitopsSettings
@@ -79,7 +79,7 @@ def test_an_application_that_declares_a_route_to_another_is_not_said_to_have_non
     places = place_applications(applications(read_folders(tmp_path, files)), has_cluster=False)
     shown = {title: sorted(member.name for member in members) for title, members in places.values()}
     assert shown == {"With a route or open port": ["proxied", "search"], "No route found": ["wiki"]}
-    assert "No exposure found" not in draw_map(World(read_folders(tmp_path, files), SITE), "index.md")
+    assert "No exposure found" not in draw_map(PageData(read_folders(tmp_path, files), SITE), "index.md")
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,7 @@ def behind_gateways():
 
 
 def list_groups(facts):
-    groups = re.findall(r"<h4>(.*?)</h4>(.*?)</section>", draw_map(World(facts, SITE), "index.md"), re.DOTALL)
+    groups = re.findall(r"<h4>(.*?)</h4>(.*?)</section>", draw_map(PageData(facts, SITE), "index.md"), re.DOTALL)
     return {words(name): sorted(re.findall(r'id="app-(\w+)"', entries)) for name, entries in groups}
 
 
@@ -152,7 +152,7 @@ def test_applications_of_an_unknown_zone_are_grouped_by_their_gateway(tmp_path):
 def test_the_public_map_has_the_same_groups_without_an_unapproved_name(tmp_path):
     facts = public(read_folders(tmp_path, behind_gateways()), names=Choice(publish=("wiki", "notes", "blog")))
     assert list(list_groups(facts).values()) == [["notes", "wiki"], ["blog"]]
-    assert not re.search("zorblax|quuxly", draw_map(World(facts, SITE), "index.md"))
+    assert not re.search("zorblax|quuxly", draw_map(PageData(facts, SITE), "index.md"))
 
 
 def tunnel():
@@ -176,7 +176,7 @@ def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):
         "player/all.yaml": server("player", "films", "settings") + volume("films", "90Gi") + volume("settings", "5Gi"),
         "subtitles/all.yaml": server("subtitles", "films"),
     }
-    drawn = words(draw_map(World(read_folders(tmp_path, files), SITE), "index.md"))
+    drawn = words(draw_map(PageData(read_folders(tmp_path, files), SITE), "index.md"))
     assert "Shared volumes 90 GiB" in drawn
     assert "player 5 GiB" in drawn
     assert "95 GiB of declared volumes" in drawn
@@ -185,7 +185,7 @@ def test_a_volume_that_several_applications_mount_is_drawn_as_shared(tmp_path):
 
 def test_a_volume_that_git_only_mounts_has_no_class_and_makes_each_sum_a_lower_bound(tmp_path):
     files = {"player/all.yaml": server("player", "films", "settings") + volume("settings", "5Gi")}
-    world = World(read_folders(tmp_path, files), SITE)
+    world = PageData(read_folders(tmp_path, files), SITE)
     drawn = words(draw_map(world, "index.md"))
     assert "player ≥ 5 GiB" in drawn
     assert "At least 5 GiB of declared volumes" in drawn
@@ -213,7 +213,7 @@ def test_the_volumes_of_a_database_are_drawn_on_it(tmp_path, name):
     database = manifest("postgresql.cnpg.io/v1", "Cluster", name, spec=spec)
     wiki = server("wiki", "wiki-sqlite-db") + volume("wiki-sqlite-db", "1Gi")
     facts = read_folders(tmp_path, {"wiki/all.yaml": wiki + database})
-    (floor,) = list_floors(World(facts, SITE), *applications(facts))
+    (floor,) = list_floors(PageData(facts, SITE), *applications(facts))
     assert {part.name: len(part.volumes) for part in floor.parts} == {"wiki": 1, "postgresql": 2}
 
 

@@ -17,12 +17,12 @@ from kubefolio.measures import measure_all
 from kubefolio.measures.promql import BY_ID
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.health import list_running_facts
 from kubefolio.rendering.pages.applications import download
 from kubefolio.rendering.pages.applications import view as inventory
 from kubefolio.rendering.pages.architecture.nodes import list_pools
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from kubefolio.rendering.pages.metrics.view import build_pages
 from tests.model.manifests import deployment, thing
@@ -34,7 +34,7 @@ from tests.scenarios import without
 from tests.scenarios.objects import found
 
 GIB = 2**30
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 NODES = "#nodes .is-shares"
 APPLICATIONS = "#applications table:first-of-type"
 VOLUMES = "#volumes table"
@@ -75,7 +75,7 @@ STOPPED = replace(CLUSTER, pods=found(), deployments=found(replace(CLUSTER.deplo
 
 
 def show(facts, site=PRIVATE):
-    world = World(facts, site)
+    world = PageData(facts, site)
     return render_page(build_pages(world)[0], world).content
 
 
@@ -174,7 +174,7 @@ def show_inventory(world):
     ],
 )
 def test_all_pages_and_the_download_agree_on_usage(facts, memory, cells):
-    world = World(facts, Site())
+    world = PageData(facts, PageOptions())
     details = dict(list_running_facts(world, world.by_name["shop"][0]))
     assert details.get("CPU and memory", "").replace("\xa0", " ").split(", ")[1:] == memory
     assert [
@@ -186,13 +186,13 @@ def test_all_pages_and_the_download_agree_on_usage(facts, memory, cells):
 
 
 def test_only_the_private_inventory_falls_back_to_requests():
-    world = World(CLUSTER, PRIVATE)
+    world = PageData(CLUSTER, PRIVATE)
     assert read_texts(show_inventory(world), "th[data-sort=memory]") == ["Memory requested"]
     assert 'data-amount="6144' in show_inventory(world)
     shop, wiki = csv.DictReader(download.build_files(world)[0].content.splitlines())
     assert (shop["Memory requested (MiB)"], shop["Memory (MiB)"]) == ("6144.0", "")
     assert wiki["Memory requested (MiB)"] == ""
-    visitors = World(CLUSTER, Site())
+    visitors = PageData(CLUSTER, PageOptions())
     assert "6144" not in download.build_files(visitors)[0].content + show_inventory(visitors)
 
 
@@ -240,13 +240,13 @@ def test_forbidden_pods_request_nothing_that_is_shown():
 
 @pytest.mark.slow
 def test_a_private_audit_does_not_tell_who_lacks_requests():
-    site = Site(has_private_audit=True)
+    site = PageOptions(has_private_audit=True)
     assert "Memory requested" in read_texts(show(read_example()), "#applications th")
     assert "request" not in read_texts(show(read_example(), site), "#applications")[0]
     passing = [replace(pod, memory_request_bytes=pod.memory_request_bytes or GIB) for pod in CLUSTER.pods.known]
     for facts in (CLUSTER, replace(CLUSTER, pods=found(*passing))):
-        assert read_rows(show(facts, Site()), APPLICATIONS, "Memory requested") == {"shop": ["6 GiB"]}
-        assert "CPU requested" not in read_texts(show(facts, Site()), "#applications th")
+        assert read_rows(show(facts, PageOptions()), APPLICATIONS, "Memory requested") == {"shop": ["6 GiB"]}
+        assert "CPU requested" not in read_texts(show(facts, PageOptions()), "#applications th")
         assert read_rows(show(facts, site), APPLICATIONS) == {}
 
 
@@ -254,7 +254,7 @@ def read_lone_wiki(**requests):
     return read_objects([node("elm.lan"), deployment("wiki/wiki"), pod("wiki", "a", "elm.lan", **requests)])
 
 
-@pytest.mark.parametrize("site", [Site(), Site(has_private_audit=True)])
+@pytest.mark.parametrize("site", [PageOptions(), PageOptions(has_private_audit=True)])
 def test_a_public_node_without_requests_looks_like_one_with_small_requests(site):
     lacking = read_lone_wiki()
     passing = read_lone_wiki(cpu="30m", memory="64Mi")
@@ -262,21 +262,21 @@ def test_a_public_node_without_requests_looks_like_one_with_small_requests(site)
     assert read_rows(show(lacking, site), NODES, *REQUESTED) == {"elm.lan": ["under 1%", "under 1%"]}
     assert show(lacking, site) == show(passing, site)
     for facts in (lacking, passing):
-        (pool,) = list_pools(World(facts, site))
+        (pool,) = list_pools(PageData(facts, site))
         assert (pool.nodes[0].cpu, pool.nodes[0].memory) == ("under 1%", "under 1%")
 
 
 def test_the_mark_on_a_public_node_is_a_whole_percentage():
     usage = found(NodeUsage(name="elm.lan", cpu_cores=1, memory_bytes=GIB))
     facts = replace(read_lone_wiki(memory="1Gi"), node_usage=usage)
-    page = show(facts, Site(has_private_audit=True))
+    page = show(facts, PageOptions(has_private_audit=True))
     assert read_texts(show(facts), "#nodes title") == ["0 CPU requested", "1 GiB requested"]
     assert read_texts(page, "#nodes title") == ["under 1% requested", "12% requested"]
     assert read_texts(page, ".kf-totals title") == ["under 1% requested", "1 GiB requested"]
 
 
 def test_a_hidden_application_is_in_the_totals_only():
-    page = show(public(CLUSTER, names=Choice(hide=("shop",))), Site(publishes_gaps=True))
+    page = show(public(CLUSTER, names=Choice(hide=("shop",))), PageOptions(publishes_gaps=True))
     assert read_texts(page, TOTALS) == read_texts(show(CLUSTER), TOTALS)
     assert read_rows(page, APPLICATIONS) == {}
     assert read_texts(page, "#nodes a") == ["Pods of 1 application"]
@@ -309,7 +309,7 @@ def test_a_large_cluster_has_a_small_page():
     facts = add_week(read_objects(build_world(1000)))
     traffic = [result for result in read_example().queries.known if result.traffic]
     facts = replace(facts, queries=replace(facts.queries, value=(*facts.queries.known, *traffic)))
-    page = show(facts, Site(edition="private", past=record(range(365))))
+    page = show(facts, PageOptions(edition="private", past=record(range(365))))
     assert len(read_rows(page, NODES)) == 100
     assert [len(read_texts(page, f"{table} tbody tr")) for table in (VOLUMES, "#fit table")] == [10, 10]
     assert [len(read_charts(page, part)) for part in ("#cluster", "#nodes", "#traffic")] == [6, 15, 1]
@@ -320,7 +320,7 @@ def test_a_large_cluster_has_a_small_page():
 def test_only_an_idle_application_uses_0_cpu(cores, text):
     usage = PodUsage(namespace="wiki", name="wiki-5d9c7b8f6-a", cpu_cores=cores, memory_bytes=GIB)
     facts = replace(read_lone_wiki(), pod_usage=found(usage))
-    world = World(facts, PRIVATE)
+    world = PageData(facts, PRIVATE)
     _label, detail = next(list_running_facts(world, world.applications[0]))
     assert " ".join(detail.unescape().split()) == f"{text}, 1 GiB"
     assert read_rows(show(facts), APPLICATIONS, *USED) == {"wiki": [text, "1 GiB"]}
@@ -334,7 +334,7 @@ def test_the_headline_has_the_shares_that_a_result_shows():
 
 
 def test_a_line_of_a_node_with_an_alias_has_the_name_of_its_row():
-    page = show(public(add_week(CLUSTER)), Site())
+    page = show(public(add_week(CLUSTER)), PageOptions())
     lines = BeautifulSoup(page, "html.parser").select(".kf-trends > :first-child [data-label]")
     assert len(lines) == 2
     assert [line["data-label"] for line in lines] == read_texts(page, ".kf-key")

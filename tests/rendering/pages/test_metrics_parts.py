@@ -10,7 +10,7 @@ from kubefolio.measures import CATALOGUE, measure_all
 from kubefolio.measures.owner import add_owner_measures
 from kubefolio.measures.promql import BY_ID
 from kubefolio.privacy.decisions import Choice
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import deployment, thing
 from tests.privacy import public
 from tests.rendering.pages.drawn import read_charts
@@ -78,8 +78,8 @@ def test_requests_add_up_too_unless_that_would_tell_who_lacks_them():
         "Kubernetes' own pods": ["0.25 CPU", "3 GiB"],
         "Cluster": ["1.75 CPU", "6 GiB"],
     }
-    assert read_rest(show(facts, Site())) == {}
-    assert "The rest of the total is not listed" in show(facts, Site())
+    assert read_rest(show(facts, PageOptions())) == {}
+    assert "The rest of the total is not listed" in show(facts, PageOptions())
 
 
 def test_pods_that_exceed_the_total_get_a_sentence_instead_of_a_rest():
@@ -106,7 +106,7 @@ def test_pods_on_an_unmeasured_node_are_not_subtracted_from_the_others():
 
 def test_the_usage_of_a_hidden_application_cannot_be_worked_out():
     editions = [measure(gibs=GIBS | {"shop/shop-5d9c7b8f6-a": gibs}) for gibs in (1, 3)]
-    first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
+    first, second = (show(public(facts, names=Choice(hide=("shop",))), PageOptions()) for facts in editions)
     assert first == second
     assert read_rest(first)["System (outside pods) and hidden applications"] == ["3 CPU", "5.5 GiB"]
 
@@ -115,7 +115,7 @@ def test_a_pod_of_no_application_in_a_hidden_namespace_gets_no_row():
     bare = pod("shop", "b", "ash")
     bare["metadata"] = thing("v1", "Pod", "shop/import", {})["metadata"]
     editions = [measure([*OBJECTS, bare], GIBS | {"shop/import": gibs}) for gibs in (1, 2)]
-    first, second = (show(public(facts, names=Choice(hide=("shop",))), Site()) for facts in editions)
+    first, second = (show(public(facts, names=Choice(hide=("shop",))), PageOptions()) for facts in editions)
     assert first == second
 
 
@@ -158,7 +158,7 @@ def test_a_share_that_ended_within_the_hour_is_no_present_value():
 def test_a_node_named_like_a_namespace_changes_no_public_number():
     objects = [node("redis"), deployment("redis/redis"), pod("redis", "a", "redis")]
     facts = measure(objects, {"redis/redis-5d9c7b8f6-a": 2}, hosts=["redis"])
-    page = show(public(facts), Site())
+    page = show(public(facts), PageOptions())
     assert list(read_rows(page, APPLICATIONS, *USED).values()) == [["0.5 CPU", "2 GiB"]]
     assert read_rest(page) == {"System (outside pods)": ["1.5 CPU", "2 GiB"], "Cluster": ["2 CPU", "4 GiB"]}
 
@@ -177,7 +177,9 @@ def test_an_owners_query_by_workload_gives_the_present_value(tmp_path):
     facts = measure()
     results = (*facts.queries.known, catalogue.by_id["workload.memory"].answered((shop,)))
     facts = replace(facts, queries=replace(facts.queries, value=results))
-    assert read_rows(show(facts, Site(catalogue=catalogue)), APPLICATIONS, *USED) == {"shop": ["not measured", "7 GiB"]}
+    assert read_rows(show(facts, PageOptions(catalogue=catalogue)), APPLICATIONS, *USED) == {
+        "shop": ["not measured", "7 GiB"]
+    }
 
 
 @pytest.mark.parametrize(

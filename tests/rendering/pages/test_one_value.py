@@ -13,9 +13,9 @@ from benchmarks.facts import NOW, read_objects
 from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.diagram.views import draw_diagram
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import NAMES
 from kubefolio.rendering.pages.map.drawing import draw_map
 from kubefolio.sources.kubernetes import KubernetesSettings
@@ -26,7 +26,7 @@ from tests.rendering.pages.test_lists import ingress, read_git, read_rows, wiki
 from tests.rendering.pages.test_troubles import pod
 from tests.rendering.single_cluster import render
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 SEEDS = [*range(8), *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(8, 40))]
 IMAGES = {"cilium": "cilium/cilium", "grafana": "grafana/grafana", "shop": "example/shop", "wiki": "example/wiki"}
 IMAGES |= {"jellyfin": "jellyfin/jellyfin", "redis": "library/redis", "notes": "example/notes"}
@@ -109,7 +109,7 @@ def build(seed):
         facts = read_live(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / seed)))), NOW)
     else:
         facts = read_objects(list_objects(Random(seed)))  # noqa: S311  # no secret
-    world = World(facts, PRIVATE)
+    world = PageData(facts, PRIVATE)
     pages = {file.path.removesuffix("/index.md"): file.content for file in render(facts, PRIVATE)}
     return world, pages | {"map": draw_map(world, "")}
 
@@ -247,7 +247,7 @@ def test_a_list_and_a_measure_write_a_size_alike(quantity, size):
     facts = read_objects([*wiki(memory=quantity), thing("v1", "PersistentVolumeClaim", "docs/data", spec)])
     assert size in read_rows(facts, "volumes")[0]
     assert size in read_rows(facts, "images")[0]
-    assert World(facts, PRIVATE).measured["storage.requested"].text.split() == size.split()
+    assert PageData(facts, PRIVATE).measured["storage.requested"].text.split() == size.split()
 
 
 @pytest.mark.parametrize(
@@ -261,5 +261,5 @@ def test_doctor_counts_as_many_applications_of_unknown_zone_as_the_map_from_git(
         "apps/other/all.yaml": other,
     }
     facts = read_git(tmp_path, files)
-    (on_map,) = texts(BeautifulSoup(draw_map(World(facts, PRIVATE), ""), "html.parser"), ".zone.z-unknown h3 b")
+    (on_map,) = texts(BeautifulSoup(draw_map(PageData(facts, PRIVATE), ""), "html.parser"), ".zone.z-unknown h3 b")
     assert f"not known for {on_map} application" in str(list(examine_exposure(facts, "")))

@@ -12,11 +12,11 @@ from mkdocs.utils.meta import get_data
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import CATALOGUE
 from kubefolio.privacy.gate import Exempt
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.look import STYLESHEET
 from kubefolio.rendering.own_words import SLOT
 from kubefolio.rendering.pages import PAGES
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.model.manifests import read_world
 from tests.privacy import second_edition
 from tests.rendering.pages.rendered import body, measured_numbers, pages, private_files, seen, tree
@@ -196,7 +196,7 @@ def test_empty_cluster_shows_zero_unlike_an_unread_one() -> None:
 def test_navigation_only_has_pages_with_content() -> None:
     from_git = FactSet(declared_applications=scenario("healthy").declared_applications)
     hidden = {
-        name: {page.address for build in PAGES for page in build(World(facts, SITE)) if "menu" in page.hide}
+        name: {page.address for build in PAGES for page in build(PageData(facts, SITE)) if "menu" in page.hide}
         for name, facts in {"Git alone": from_git, "plain Helm": read_world("gke")}.items()
     }
     assert hidden == {"Git alone": {"checks/", "metrics/", "reliability/"}, "plain Helm": {"delivery/", "reliability/"}}
@@ -227,7 +227,7 @@ def test_gate_exceptions_are_listed_without_their_values(language: str, title: s
     allowed = Exempt("about/*", "email", "me@arken.dev", "how to reach me")
 
     def data(exceptions: tuple[Exempt, ...] | None, edition: str = "public") -> str:
-        site = Site(edition, language=language, exceptions=exceptions)
+        site = PageOptions(edition, language=language, exceptions=exceptions)
         return next(
             seen(file.content).text for file in render(scenario("healthy"), site) if file.path == "data/index.md"
         )
@@ -241,7 +241,7 @@ def test_gate_exceptions_are_listed_without_their_values(language: str, title: s
 
 
 def test_old_facts_are_marked_on_every_page() -> None:
-    late = Site(now=NOW.replace(year=2027))
+    late = PageOptions(now=NOW.replace(year=2027))
     for file in render(scenario("healthy"), late):
         if file.path.endswith(".md"):
             assert "This data is 365 days old" in seen(file.content).text, file.path
@@ -268,7 +268,9 @@ def test_pages_declare_all_facts_that_they_use(field: str) -> None:
 @cache
 def _render_healthy():
     facts = scenario("healthy")
-    return _bodies(facts), {page.address: page.needs for build in PAGES for page in build(World(facts, SITE, LEDGER))}
+    return _bodies(facts), {
+        page.address: page.needs for build in PAGES for page in build(PageData(facts, SITE, LEDGER))
+    }
 
 
 def _bodies(facts: FactSet) -> dict[str, str]:
@@ -278,7 +280,7 @@ def _bodies(facts: FactSet) -> dict[str, str]:
 
 def test_public_pages_have_no_host_names() -> None:
     shown = "".join(pages("healthy").values())
-    private = "".join(file.content for file in render(scenario("healthy"), Site("private", SITE.now)))
+    private = "".join(file.content for file in render(scenario("healthy"), PageOptions("private", SITE.now)))
     for host in ("git&#46;example", "web&#46;example", "www&#46;example", "node&#45;1"):
         assert host not in shown
         assert host in private

@@ -14,9 +14,9 @@ from kubefolio.facts.cluster import Condition, Taint
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.storage import Backup, Volume, VolumeBackup
 from kubefolio.model.data.storage import Storage
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.architecture.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.rendering.pages.rendered import pages, seen
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE, scenario, without
@@ -24,9 +24,9 @@ from tests.scenarios.moments import NOW
 from tests.scenarios.objects import U, claim, found, node
 
 
-def view(facts: FactSet, site: Site = SITE):
+def view(facts: FactSet, site: PageOptions = SITE):
     """Return the data of the architecture page."""
-    return build_pages(World(facts, site))[0].view
+    return build_pages(PageData(facts, site))[0].view
 
 
 def with_nodes(*nodes: object) -> FactSet:
@@ -49,7 +49,7 @@ def test_a_component_is_in_the_stack_or_in_the_list_below_it() -> None:
 
 def test_volumes_without_a_backup_are_private() -> None:
     example = read_example()
-    private = view(example, Site("private")).storage.unprotected
+    private = view(example, PageOptions("private")).storage.unprotected
     assert private
     assert private[0] == ("jellyfin-media", "150\u00a0GiB", "jellyfin")
     assert view(example).storage.unprotected is None

@@ -4,7 +4,7 @@ from typing import get_args
 
 from kubefolio.rendering.components.links import PageName
 from kubefolio.rendering.pages import SPECS
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from tests.scenarios import SITE, scenario
 
 WITH_PAGES = [spec for spec in SPECS if spec.build_pages]
@@ -15,7 +15,7 @@ def test_the_option_only_can_name_every_page():
 
 
 def test_pages_are_built_below_their_registered_address():
-    world = World(scenario("healthy"), SITE)
+    world = PageData(scenario("healthy"), SITE)
     for spec in WITH_PAGES:
         for page in spec.build_pages(world):
             assert page.address.startswith(spec.address)

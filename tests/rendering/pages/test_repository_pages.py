@@ -15,7 +15,7 @@ from kubefolio.model.applications import applications
 from kubefolio.rendering.pages.application.delivery import list_declared_facts
 from kubefolio.rendering.pages.application.source import find_forge
 from kubefolio.rendering.pages.application.storage import describe_volume, name_claim
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.sources.gitops.files.git import MAX_COMMITS
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
@@ -156,7 +156,7 @@ def test_a_claim_that_is_only_mounted_is_drawn_without_a_size(tmp_path):
     write(tmp_path, {"apps.yaml": kustomization("apps", "./apps"), "apps/player.yaml": player})
     facts = FactSet(declared_applications=found(*read(GitopsSettings(url=str(tmp_path)), None).declared))
     (listed,) = applications(facts)
-    assert [describe_volume(World(facts, SITE), claim).size for claim in listed.claims] == ["Size not known"]
+    assert [describe_volume(PageData(facts, SITE), claim).size for claim in listed.claims] == ["Size not known"]
 
 
 def test_no_page_shows_the_name_that_is_guessed_for_a_charts_claim(pages):
@@ -217,7 +217,7 @@ def test_the_date_of_a_release_says_nothing_about_the_objects_beside_it(tmp_path
     repository.commit({"films/app/claim.yaml": claim}, "Add its volume", "2026-01-20T10:00:00Z")
     in_git = read(GitopsSettings(url=str(tmp_path)), None)
     facts = FactSet(declared_applications=found(*in_git.declared), history=found(in_git.history))
-    shown = dict(list_declared_facts(World(facts, SITE), *applications(facts)))
+    shown = dict(list_declared_facts(PageData(facts, SITE), *applications(facts)))
     assert shown["HelmRelease last changed"].startswith("5 Jan")
     assert "Last changed in Git" not in shown
 

@@ -6,8 +6,8 @@ from bs4 import BeautifulSoup
 from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot, read_snapshot
 from kubefolio.integrations.shared.destinations import mask_credentials
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.lists.view import build_pages
 from kubefolio.rendering.reference.shown import open_lists
 from kubefolio.rendering.reference.table import HtmlTable
@@ -116,7 +116,7 @@ def test_a_private_row_has_the_name_time_and_place_of_the_last_backup(objects, e
 
     published = public(facts, gaps="publish", **OPEN)
     assert b"attic" not in encode_snapshot(published)
-    (row,) = read_rows(published, "volumes", Site(publishes_gaps=True))
+    (row,) = read_rows(published, "volumes", PageOptions(publishes_gaps=True))
     assert ";" not in row.removesuffix("; The last run of VolSync failed")
 
 
@@ -137,7 +137,7 @@ def test_a_private_row_has_the_state_of_its_volume(objects, state):
 
 def test_the_search_has_a_persistent_volume_in_the_title_of_its_row():
     facts = read_objects(change(volume(), 0, "spec", volumeName=VOLUME))
-    (entry,) = (entry for page in build_pages(World(facts, PRIVATE)) for entry in page.entries)
+    (entry,) = (entry for page in build_pages(PageData(facts, PRIVATE)) for entry in page.entries)
     assert entry.title == f"orders-1 · {VOLUME}"
     assert VOLUME not in str(public(facts, gaps="publish", **OPEN).reference)
 
@@ -190,7 +190,7 @@ def with_host_path(kind, name):
 
 def test_claims_and_shares_come_first_and_the_host_paths_of_daemon_sets_are_folded():
     facts = read_objects([*wiki(), *volume(), with_host_path("DaemonSet", "bpf"), with_host_path("Deployment", "dri")])
-    lists = open_lists(World(facts, PRIVATE))
+    lists = open_lists(PageData(facts, PRIVATE))
     html = HtmlTable(lists, "volumes", lists.tables["volumes"].rows, "").render(["a", "b", "c", "d"])
     page = BeautifulSoup(html, "html.parser")
     assert [name.text for name in page.select("tbody th span")] == ["orders-1", "pages", "dri", "bpf"]

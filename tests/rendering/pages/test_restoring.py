@@ -9,7 +9,7 @@ from benchmarks.facts import read_objects
 from kubefolio.collect.read import read_example
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.dependencies.rebuild import list_stages
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.backup_lives import Life, find_night
 from tests.model.manifests import thing
 from tests.privacy import public
@@ -30,7 +30,7 @@ WARNINGS = ("No off-cluster backup", "No recent backup", "The last backup is not
 
 
 def render_pages(facts, edition="private"):
-    return {file.path.removesuffix("/index.md"): file.content for file in render(facts, Site(edition=edition))}
+    return {file.path.removesuffix("/index.md"): file.content for file in render(facts, PageOptions(edition=edition))}
 
 
 def read_text(page):

@@ -6,7 +6,7 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.measures.base import format_value
-from kubefolio.rendering.components.tone import State, node_state
+from kubefolio.rendering.components.tone import MarkedState, node_state
 from kubefolio.rendering.components.usage import qualify
 from tests.model.manifests import thing
 from tests.model.running import judge, pod, workload
@@ -18,7 +18,7 @@ from tests.scenarios import SITE
 def test_a_node_under_pressure_is_not_plainly_ready():
     status = {"conditions": [{"type": name, "status": "True"} for name in ("Ready", "DiskPressure")]}
     (node,) = read_objects([thing("v1", "Node", "/attic", status=status)]).nodes.known
-    assert node_state(node) == State("DiskPressure", "warn")
+    assert node_state(node) == MarkedState("DiskPressure", "warn")
 
 
 def test_no_amount_is_both_a_lower_and_an_upper_bound():

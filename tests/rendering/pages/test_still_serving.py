@@ -3,7 +3,7 @@
 import pytest
 
 from benchmarks.facts import read_objects
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map.doors import find_doors
 from kubefolio.rendering.pages.map.entries import EntryBuilder
 from kubefolio.rendering.portfolio.home import list_apps
@@ -64,7 +64,7 @@ def test_all_pages_agree_and_no_measure_improves(objects, tone, word):
     assert read_texts(pages["architecture"], f".app.{tone} em") == [word]
     assert read_texts(pages["applications/shop"], f"h1 .kf-is{tone}")
     assert read_texts(pages["applications/shop"], ".kf-clues dd")
-    world = World(facts, PRIVATE)
+    world = PageData(facts, PRIVATE)
     (at_home,) = list_apps(world, Profile(everyday={"shop": "My shop"}))
     assert (at_home.state.tone, at_home.state.words) == (tone, word)
     measured = world.measured
@@ -90,7 +90,7 @@ def test_a_row_still_says_that_one_replica_crashes():
 
 
 def test_the_map_by_namespace_still_counts_it():
-    world = World(read_objects([*CLUSTER, *WEB]), PRIVATE)
+    world = PageData(read_objects([*CLUSTER, *WEB]), PRIVATE)
     (entry,) = EntryBuilder(world, "", find_doors(world.conditions)).build(by_namespace=True)
     assert (entry.unhealthy, entry.state.tone) == (1, "warn")
 

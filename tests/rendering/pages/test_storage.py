@@ -4,10 +4,10 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.view import build_pages
 from kubefolio.rendering.pages.architecture.storage import build_storage_section
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.backups import find_backups
 from kubefolio.rendering.pages.checks.credentials import find_encrypted_secrets
 from kubefolio.rendering.pages.checks.redundancy import find_replicas
@@ -19,7 +19,7 @@ from tests.scenarios import SITE
 
 
 def world(objects, edition="private"):
-    return World(read_objects(shop() + objects), Site(edition, SITE.now))
+    return PageData(read_objects(shop() + objects), PageOptions(edition, SITE.now))
 
 
 def page(objects, edition="private"):

@@ -11,10 +11,10 @@ from jinja2 import Environment
 from benchmarks.facts import NOW, read_objects
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.macros.variables import wrap_facts
 from kubefolio.rendering.pages.applications.record import find_record
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map.doors import label_doors
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import HOME, NODE, PUBLIC, balancer, gateway, ingress, ingress_route, route
@@ -23,7 +23,7 @@ from tests.real.lopsided.clusters import LopsidedCluster
 from tests.rendering.pages.rendered import read_texts
 from tests.rendering.single_cluster import render
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 SHOP = (NODE, deployment("shop/shop"), service("shop/shop"))
 HOSTILE = "1 Insufficient memory, <b>x</b> {{ 7 * 7 }} *taint* {secret-rack: a} `c` [d](e)"
 
@@ -62,7 +62,7 @@ def show(facts, site=PRIVATE):
 
 
 def record_of(objects, name="shop"):
-    world = World(read_objects(objects), PRIVATE)
+    world = PageData(read_objects(objects), PRIVATE)
     (application,) = world.by_name[name]
     return find_record(world, application)
 
@@ -141,7 +141,7 @@ def test_a_row_says_what_its_page_finds_worth_knowing(objects, group, remark):
         assert [text for text in sections if remark in text] == sections[:1]
         assert sections[0].startswith("Needs attention")
 
-    published = show(public(facts), Site(has_private_audit=True))["applications"]
+    published = show(public(facts), PageOptions(has_private_audit=True))["applications"]
     assert list(read_groups(published)) == ["Needs attention", "No current failure"]
     assert len(read_groups(published)["No current failure"]) >= 1
     assert not read_texts(published, ".kf-app__remark, [data-has], [data-class]")
@@ -173,7 +173,10 @@ def test_the_schedulers_message_stays_text_and_stays_private(reason, tmp_path):
     assert clues[:2] == [f"shop-5b6c7-q2w4z: {HOSTILE}", "48 GiB"]
 
     write_snapshot(public(facts), tmp_path / "snapshot.json")
-    published = [*show(public(facts), Site(publishes_gaps=True)).values(), (tmp_path / "snapshot.json").read_text()]
+    published = [
+        *show(public(facts), PageOptions(publishes_gaps=True)).values(),
+        (tmp_path / "snapshot.json").read_text(),
+    ]
     assert not any("Insufficient" in text or "secret-rack" in text for text in published)
 
 
@@ -205,7 +208,7 @@ def test_the_private_site_lists_the_addresses_that_are_taken():
         "No address Service web/wish Ports 80/TCP Application wish",
     ]
     assert read_texts(pages["applications/dns"], '[data-label="Outside address"]') == ["192.168.1.53 fd00::53"]
-    assert not read_texts(show(public(facts), Site(publishes_gaps=True))["architecture"], "#addresses")
+    assert not read_texts(show(public(facts), PageOptions(publishes_gaps=True))["architecture"], "#addresses")
 
 
 def job(hours, condition=None):
@@ -343,7 +346,7 @@ def test_auto_sync_is_read_as_argo_cd_does(policy, is_manual):
 @pytest.mark.parametrize("language", ["en", "es"])
 def test_macros_get_the_values_of_the_download_in_every_language(language):
     facts = read_objects(LopsidedCluster(3, NOW.timestamp()).objects)
-    site = Site(edition="private", language=language)
+    site = PageOptions(edition="private", language=language)
     columns = "app.status, app.states | join(' '), app.storage_classes | join(' '), app.is_healthy, app.name"
     source = f"{{% for app in facts.applications %}}{{{{ add({columns}) }}}}{{% endfor %}}"
     of_macros = []

@@ -4,16 +4,16 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.gaps import NOT_IN_DUMP
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.architecture.nodes import explain_budgets, list_pools
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.language import Message, use_language
 from tests.model.failure.objects import app, cluster, node
 from tests.model.manifests import thing
 from tests.privacy import public
 from tests.scenarios import without
 
-PRIVATE = Site(edition="private")
+PRIVATE = PageOptions(edition="private")
 
 
 def budget(place, allowed):
@@ -30,7 +30,7 @@ FACTS = cluster(
 
 
 def read_table(facts, site=PRIVATE):
-    world = World(facts, site)
+    world = PageData(facts, site)
     obstacles = {row.name: row.obstacles for pool in list_pools(world) for row in pool.nodes if row.obstacles}
     return obstacles, " ".join(explain_budgets(world))
 
@@ -47,7 +47,7 @@ def test_the_private_table_names_cordons_and_the_budgets_that_keep_pods_on_each_
 
 
 def test_the_public_table_has_none_of_that():
-    assert read_table(public(FACTS, gaps="publish"), Site(publishes_gaps=True)) == ({}, "")
+    assert read_table(public(FACTS, gaps="publish"), PageOptions(publishes_gaps=True)) == ({}, "")
 
 
 def test_budgets_that_were_not_read_or_recorded_are_not_taken_for_harmless():

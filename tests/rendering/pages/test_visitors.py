@@ -11,14 +11,14 @@ from benchmarks.facts import NOW, read_objects
 from kubefolio.collect.read import read_example
 from kubefolio.facts.base import Reading
 from kubefolio.rendering.components.links import Places
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import deployment
 from tests.rendering.components.inert import take_apart
 from tests.rendering.single_cluster import render
 from tests.scenarios import scenario
 
 ADDRESS = "https://docs.example.org/"
-PUBLIC = Site(now=NOW, has_private_audit=True, address=ADDRESS)
+PUBLIC = PageOptions(now=NOW, has_private_audit=True, address=ADDRESS)
 PRIVATE = replace(PUBLIC, edition="private")
 
 

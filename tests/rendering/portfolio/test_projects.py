@@ -14,8 +14,8 @@ from kubefolio.config.settings import choose_texts
 from kubefolio.facts.base import Missing
 from kubefolio.facts.past import history
 from kubefolio.measures import CATALOGUE
-from kubefolio.rendering.components.tone import State
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.tone import MarkedState
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.home import count_goals, list_apps, list_goals
 from kubefolio.rendering.portfolio.profile import (
@@ -25,18 +25,18 @@ from kubefolio.rendering.portfolio.profile import (
     parse_profile,
     read_objectives,
 )
-from kubefolio.rendering.portfolio.projects import Part, Project, Status, parse_project, read_status
+from kubefolio.rendering.portfolio.projects import Part, ProjectPage, Status, parse_project, read_status
 from kubefolio.support.errors import KubefolioError, PageError
 from tests.model.reach import cluster
 from tests.scenarios import SITE, scenario
 from tests.scenarios.objects import found, workload
 
 
-def world(name: str = "healthy") -> World:
-    return World(scenario(name), SITE)
+def world(name: str = "healthy") -> PageData:
+    return PageData(scenario(name), SITE)
 
 
-def project(*applications: str, **front: object) -> Project:
+def project(*applications: str, **front: object) -> ProjectPage:
     return parse_project("projects/a.md", "projects/a/", {"title": "A", "applications": list(applications), **front})
 
 
@@ -46,7 +46,7 @@ def read_profile(options: dict[str, object]) -> None:
     check_claims(claim_targets(profile, world().measured, CATALOGUE), world().measured)
 
 
-def portfolio(name: str, *projects: Project) -> Portfolio:
+def portfolio(name: str, *projects: ProjectPage) -> Portfolio:
     return Portfolio(world(name), Profile(), projects, "My site")
 
 
@@ -125,7 +125,7 @@ TARGETS = [
 ]
 
 
-def with_targets(name: str) -> World:
+def with_targets(name: str) -> PageData:
     """Return a scenario with verdicts for the targets."""
     here, profile = world(name), parse_profile({"targets": TARGETS})
     return replace(here, ledger=claim_targets(profile, here.measured, CATALOGUE))
@@ -158,7 +158,7 @@ def test_a_phone_lists_the_owners_own_applications_as_the_map_does() -> None:
         workload("Deployment", "jellyfin", "jellyfin", "jellyfin/jellyfin:10.10.0"),
         workload("Deployment", "traefik", "traefik", "traefik:v3.1"),
     )
-    used = list_apps(World(structs.replace(scenario("empty"), deployments=deployments), SITE), Profile())
+    used = list_apps(PageData(structs.replace(scenario("empty"), deployments=deployments), SITE), Profile())
     assert [row.name for row in used] == ["Jellyfin", "shop", "name-p8rvff7"]
 
 
@@ -199,7 +199,7 @@ def test_expired_availability_is_hidden_and_reported() -> None:
 
 
 def test_a_project_whose_health_is_unknown_is_not_called_unhealthy() -> None:
-    unknown = State("Not known", "quiet")
+    unknown = MarkedState("Not known", "quiet")
     assert Status((Part("web", "", unknown, ""), Part("db", "", unknown, ""))).state == unknown
 
 
@@ -227,7 +227,7 @@ def test_a_tile_has_no_trend_and_only_says_not_measured_if_it_once_had_a_value(r
     past = history.History(
         [history.State(facts.observed_at - timedelta(days=1), measures={"nodes.total": 2, **recorded})]
     )
-    here = World(facts, replace(SITE, past=past), claim_targets(profile, World(facts).measured, CATALOGUE))
+    here = PageData(facts, replace(SITE, past=past), claim_targets(profile, PageData(facts).measured, CATALOGUE))
     tiles = Portfolio(here, profile, (), "My site").block("targets", "")
     assert tiles.count(">not measured<") == unmeasured
     assert "down from" not in tiles

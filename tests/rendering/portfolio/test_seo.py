@@ -11,18 +11,18 @@ from PIL import Image
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.rendering.components.encode import encode
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.picture import HEIGHT, WIDTH, draw_card
 from kubefolio.rendering.portfolio.profile import Link, Profile
-from kubefolio.rendering.portfolio.seo import Entry, build_head, render_llms
+from kubefolio.rendering.portfolio.seo import SitePage, build_head, render_llms
 
 HOSTILE = '"><script>alert(1)</script>'
 ROBIN = Profile(name="Robin", role="Engineer", links=(Link("GitHub", "https://github.com/example"),))
 
 
 def head(title: str = "Loki", *, home: bool = False, profile: Profile = ROBIN) -> str:
-    portfolio = Portfolio(World(FactSet()), profile, (), "My site", site_url="https://example.net/")
+    portfolio = Portfolio(PageData(FactSet()), profile, (), "My site", site_url="https://example.net/")
     return str(build_head(portfolio, "" if home else "loki/", title, "What it does"))
 
 
@@ -65,8 +65,8 @@ def test_other_text_gives_another_link_preview() -> None:
 
 def test_list_of_pages_keeps_each_entry_on_its_line() -> None:
     entries = (
-        Entry("", "Home", "", "https://x/"),
-        Entry("Cluster", "A [b](c)\nd", str(encode("35 <apps>")), "https://x/a/"),
+        SitePage("", "Home", "", "https://x/"),
+        SitePage("Cluster", "A [b](c)\nd", str(encode("35 <apps>")), "https://x/a/"),
     )
     assert render_llms("Me", "What\nI do", entries) == (
         "# Me\n\n> What I do\n\n## Pages\n\n- [Home](https://x/)\n\n## Cluster\n\n- [A b (c) d](https://x/a/): 35 apps"

@@ -9,7 +9,7 @@ from kubefolio.facts.values import nested
 from kubefolio.sources.gitops.files import checkout
 from kubefolio.sources.gitops.files.repository import BlobCache, Obj, Repo
 from kubefolio.sources.gitops.files.settings import GitopsSettings
-from kubefolio.sources.gitops.follow.delivery import Delivery
+from kubefolio.sources.gitops.follow.delivery import DeliveryTree
 from kubefolio.sources.gitops.follow.flux_variables import fill
 from kubefolio.sources.gitops.reader import read
 from tests.real.servers.programs import find_program
@@ -113,7 +113,7 @@ def test_a_kustomization_gives_the_same_objects_as_in_flux(case, tmp_path):
     settings = GitopsSettings(url=str(tmp_path))
     with checkout.opened(settings, None) as opened:
         repo = Repo(opened.tree, BlobCache(None, ""), settings)
-        flux = Delivery(repo, checkout.OwnRepository(opened.tree, (), ())).flux
+        flux = DeliveryTree(repo, checkout.OwnRepository(opened.tree, (), ())).flux
         ours = [obj.body for obj in flux.build(repo.objects("sync.yaml")[0]).objects]
     command = [find_program("flux"), "build", "kustomization", "apps", "--dry-run"]
     command += ["--path=apps", "--kustomization-file=sync.yaml"]
@@ -214,7 +214,7 @@ def test_references_lead_to_the_same_generated_data_as_in_flux(tmp_path, has_pre
     ours = set()
     with checkout.opened(settings, None) as opened:
         repo = Repo(opened.tree, BlobCache(None, ""), settings)
-        delivery = Delivery(repo, checkout.OwnRepository(opened.tree, (), ()))
+        delivery = DeliveryTree(repo, checkout.OwnRepository(opened.tree, (), ()))
         for node in delivery.walk(repo.objects(f"sync/{name}.yaml")[0] for name in paths):
             for obj in node.build.objects:
                 visible = delivery.list_visible(obj if obj.is_delivery else node.obj)

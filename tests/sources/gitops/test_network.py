@@ -12,10 +12,10 @@ from kubefolio.sources.gitops.describe import network, volumes
 from kubefolio.sources.gitops.describe.entrances import read_network
 from kubefolio.sources.gitops.describe.guesses.value_routes import read_route_values
 from kubefolio.sources.gitops.describe.main_images import find_main_images
-from kubefolio.sources.gitops.describe.network import Place
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.describe.network import ReleaseName
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 
-SHOP = Place("shop", "web")
+SHOP = ReleaseName("shop", "web")
 GIBIBYTE = 1024**3
 
 
@@ -217,7 +217,7 @@ def test_any_custom_resource_may_have_pods_and_claims(kind: str, more: Body, nam
     obj = obj.with_body(obj.body | {"apiVersion": "example.com/v1"})
     claims = [(each.name, each.requested_bytes) for each in volumes.claims([obj], [], SHOP)]
     assert claims == [(name, 2 * GIBIBYTE) for name in names]
-    assert find_main_images("shop", Build([obj])).images == (("example/desk:1.1.0",) if runs else ())
+    assert find_main_images("shop", RenderedFolder([obj])).images == (("example/desk:1.1.0",) if runs else ())
 
 
 BALANCER = {"type": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}

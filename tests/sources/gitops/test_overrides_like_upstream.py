@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from kubefolio.sources.gitops.follow.argocd import set_values
-from kubefolio.sources.gitops.render.helm import Release
+from kubefolio.sources.gitops.render.helm import ReleaseToRender
 from tests.real.servers import helm
 from tests.real.servers.programs import find_program
 from tests.sources.gitops.conftest import write
@@ -26,7 +26,7 @@ from tests.sources.gitops.test_tools import (
     summary,
 )
 
-RELEASE = Release("release", "apps")
+RELEASE = ReleaseToRender("release", "apps")
 MERGED = """\
 full: {text: a, flag: true, number: 1, list: [1], map: {a: 1}, nothing: 1, mixed: {a: 1}, own: 1}
 empty: {text: "", flag: false, number: 0, list: [], map: {}, mixed: text, new: ""}

@@ -7,13 +7,13 @@ from kubefolio.facts.base import Origin, Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.snapshot import encode_snapshot
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.application.view import build_pages
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.credentials import find_encrypted_secrets
 from kubefolio.sources.gitops import reader
 from kubefolio.sources.gitops.describe import storage
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from tests.model.backup_objects import CNPG, KOPIUR, shop
 from tests.model.manifests import thing
 from tests.privacy import public
@@ -42,7 +42,7 @@ def read_repository(folder, objects):
 
 
 def draw(facts):
-    (page,) = build_pages(World(facts, Site("private", SITE.now)))
+    (page,) = build_pages(PageData(facts, PageOptions("private", SITE.now)))
     return page.view.slice
 
 
@@ -82,7 +82,7 @@ def test_names_of_schedules_and_nfs_servers_are_not_public(tmp_path):
 
 def test_helm_values_declare_schedules_and_shares():
     values = {"schedules": {"nightly": {}, "old": {"disabled": True}}}
-    (backup,) = storage.find_backups([], [values], [Chart("velero", "", "")], Place("velero", "velero"))
+    (backup,) = storage.find_backups([], [values], [Chart("velero", "", "")], ReleaseName("velero", "velero"))
     assert backup.name == "nightly"
     assert storage.count_nfs_mounts([], [{"persistence": {"media": {"type": "nfs"}, "data": {"size": "1Gi"}}}]) == 1
 
@@ -91,7 +91,7 @@ def test_a_secret_with_sops_counts_as_encrypted_and_a_plain_one_does_not(tmp_pat
     facts = read(
         tmp_path, thing("v1", "Secret", "shop/a") | {"sops": {"mac": "ENC[]"}}, thing("v1", "Secret", "shop/b")
     )
-    proof = find_encrypted_secrets(World(without(public(facts), "sealed_secrets", cause="absent"), SITE))
+    proof = find_encrypted_secrets(PageData(without(public(facts), "sealed_secrets", cause="absent"), SITE))
     assert proof.state == "partly"
     assert "1 of 2" in proof.how
 

@@ -17,7 +17,7 @@ from kubefolio.sources.gitops.files import checkout, documents
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import BlobCache, Obj, Repo
 from kubefolio.sources.gitops.files.settings import GitopsSettings
-from kubefolio.sources.gitops.render.helm import Helm, Release
+from kubefolio.sources.gitops.render.helm import Helm, ReleaseToRender
 from kubefolio.sources.gitops.render.images import of_objects
 from kubefolio.sources.gitops.render.kustomize import CLUSTER_SCOPED, Kustomize
 from tests import comparisons
@@ -71,14 +71,14 @@ def parse_all(text: str) -> list[Body]:
     return [documents.cut(body) for body in found if is_object(body)]
 
 
-def render(root: Path, folder: str, values: Body, release: Release) -> list[Body]:
+def render(root: Path, folder: str, values: Body, release: ReleaseToRender) -> list[Body]:
     """Return a chart as we render it."""
     with checkout.opened(settings := GitopsSettings(url=str(root)), None) as opened:
         repo = Repo(opened.tree, BlobCache(None, ""), settings)
         return [obj.body for obj in Helm(repo).render(folder, [values], release).objects]
 
 
-def render_by_helm(chart: Path, values: Body, release: Release) -> list[Body]:
+def render_by_helm(chart: Path, values: Body, release: ReleaseToRender) -> list[Body]:
     """Return a chart as Helm renders it."""
     return parse_all(helm.template(chart, values, name=release.name, namespace=release.namespace))
 
@@ -91,7 +91,7 @@ def by_name(bodies: list[Body]) -> dict[tuple[str, str], Any]:
 def test_a_chart_is_rendered_as_helm_does(name: str, tmp_path: Path) -> None:
     chart = {"Chart.yaml": WEB} | CHARTS[name]
     write(tmp_path / "infra" / "charts" / "web", chart)
-    release = Release("release", "apps")
+    release = ReleaseToRender("release", "apps")
     expected = by_name(render_by_helm(tmp_path / "infra" / "charts" / "web", {}, release))
     assert by_name(render(tmp_path / "infra", "charts/web", {}, release)) == expected
 
@@ -216,7 +216,7 @@ def summary(bodies: list[Body]) -> tuple[Counter[tuple[str, ...]], set[Untrusted
 @pytest.mark.comparison
 @pytest.mark.parametrize("name", REPOSITORIES)
 def test_every_chart_of_a_real_repository_is_rendered_as_helm_does(name: str) -> None:
-    root, release, different = CASES / name, Release("release", "apps"), []
+    root, release, different = CASES / name, ReleaseToRender("release", "apps"), []
     for file in root.rglob("Chart.yaml"):
         try:
             expected = summary(render_by_helm(file.parent, {}, release))
@@ -233,7 +233,7 @@ def test_every_application_of_a_large_platform_is_rendered_as_helm_does_with_its
     root = CASES / "alphagov+govuk-helm-charts"
     values = yaml.safe_load((root / "charts/app-config/values-production.yaml").read_text())
     applications = [
-        Obj(body, "", 0) for body in render_by_helm(root / "charts/app-config", values, Release("a", "apps"))
+        Obj(body, "", 0) for body in render_by_helm(root / "charts/app-config", values, ReleaseToRender("a", "apps"))
     ]
     different, same = [], 0
     for obj in applications:
@@ -243,7 +243,7 @@ def test_every_application_of_a_large_platform_is_rendered_as_helm_does_with_its
         given = yaml.safe_load(string(mapping(source.get("helm")).get("values")) or "{}")
         for image in (mapping(given.get("appImage")), *mapping(given.get("images")).values()):
             image["tag"] = "v1"  # it's in a file that the copy of the repository lacks
-        release = Release(obj.name, string(mapping(obj.spec["destination"]).get("namespace")))
+        release = ReleaseToRender(obj.name, string(mapping(obj.spec["destination"]).get("namespace")))
         expected = summary(render_by_helm(root / source["path"], given, release))
         if summary(render(root, source["path"], given, release)) != expected:
             different.append(obj.name)

@@ -3,12 +3,12 @@
 import pytest
 
 from kubefolio.sources.gitops.describe import volumes
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from tests.model.manifests import thing
 from tests.sources.gitops.manifests import DEPLOYMENT, application, in_folder
 
-SHOP = Place("shop", "web")
+SHOP = ReleaseName("shop", "web")
 SIZE = {"size": "1Gi"}
 PART = {"persistence": SIZE}
 FAST = {"storageClass": "fast"}

@@ -9,7 +9,7 @@ import pytest
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.network import Backend
-from kubefolio.facts.workloads import Change, Owner, Stop
+from kubefolio.facts.workloads import ObjectChange, Owner, Stop
 from tests.scenarios.objects import U
 from tests.sources.kubernetes.wire import parse, thing
 
@@ -231,7 +231,7 @@ def test_last_change_ignores_status_updates() -> None:
         wrote("keda", 11, subresource="scale"),
     ]
     fact = parse("deployments", thing(managedFields=managers))
-    assert fact.last_change == Change(U("kubectl-edit"), datetime(2026, 11, 2, 9, tzinfo=UTC))
+    assert fact.last_change == ObjectChange(U("kubectl-edit"), datetime(2026, 11, 2, 9, tzinfo=UTC))
 
 
 @pytest.mark.parametrize(

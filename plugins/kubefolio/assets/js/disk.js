@@ -1,5 +1,5 @@
 /* Only in a built private site, whose links name files: lets its scripts work from a folder on disk, and keeps its
-   usual addresses on a server. pipeline/publish/disk.py fills in the settings. */
+   usual addresses on a server. publish/disk.py fills in the settings. */
 (({ scripts, hasFolderUrls }) => {
   const root = new URL("..", document.currentScript.src).href;
 

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
 from kubefolio.cli.own_options import place_line
-from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.cli.terminal.output import count, shorten
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.factset import FactSet
@@ -18,13 +18,13 @@ from kubefolio.model.verdict import NotKnown
 MAX_NAMED = 8
 
 
-def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterator[Finding]:
+def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterator[ResultLine]:
     """Yield entries that match nothing, and the line that would settle what isn't known."""
     if facts.edition == "public" or facts.example:
         return
     if unmatched := list_unmatched(facts, stated):
         hint = "Write NAMESPACE or NAMESPACE/CLAIM, as in kubectl get pvc -A"
-        yield Finding("warning", f"no volume matches {shorten(unmatched, MAX_NAMED)}.\n{hint}", area)
+        yield ResultLine("warning", f"no volume matches {shorten(unmatched, MAX_NAMED)}.\n{hint}", area)
 
     backups = find_backups(facts)
     claims = [claim for claim in seen(facts.volume_claims) if claim.holds_own_data]
@@ -43,7 +43,7 @@ def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterato
     )
     reason, _ = Counter(unsettled.values()).most_common(1)[0]
     advice = f"Keep what's true, and put this line {place_line(line)}"
-    yield Finding("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}", area)
+    yield ResultLine("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}", area)
 
 
 def _name_claims(chosen: Collection[VolumeClaim], claims: Sequence[VolumeClaim]) -> list[str]:

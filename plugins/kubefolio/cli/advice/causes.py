@@ -19,7 +19,7 @@ from kubefolio.model.ownership import key_of
 from kubefolio.model.security.pod_groups import list_pod_groups, list_running_pods
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.selection import index_pods, selects
-from kubefolio.sources.prometheus.targets import Target
+from kubefolio.sources.prometheus.targets import ScrapeTarget
 
 _MAX_NAMED = 3
 
@@ -27,7 +27,9 @@ _MAX_NAMED = 3
 class Diagnosis:
     """An exporter's workloads and scrape targets, and what they say about its missing series."""
 
-    def __init__(self, facts: FactSet, exporter: Exporter, targets: Sequence[Target], kubectl: str = "kubectl") -> None:
+    def __init__(
+        self, facts: FactSet, exporter: Exporter, targets: Sequence[ScrapeTarget], kubectl: str = "kubectl"
+    ) -> None:
         tools = (replace(exporter, **fields) for fields in exporter.if_installed)
         installed = [tool for tool in tools if _list_workloads(facts, tool)]
         self._exporter = max(installed, key=partial(_rank_tool, facts, targets), default=exporter)
@@ -37,7 +39,7 @@ class Diagnosis:
         self._all_targets = targets
         self._targets = list(filter(self._is_own, targets))
 
-    def _is_own(self, target: Target) -> bool:
+    def _is_own(self, target: ScrapeTarget) -> bool:
         if _is_target_of(self._facts, self._exporter, self._workloads, target):
             return True
         if target.pod and (self._workloads or self._exporter.pod_labels):
@@ -211,14 +213,14 @@ def _list_services(facts: FactSet, workload: Workload) -> list[Service]:
     return [service for service in seen(facts.services) if selects(service, workload)]
 
 
-def _scrapes(facts: FactSet, target: Target, workload: Workload) -> bool:
+def _scrapes(facts: FactSet, target: ScrapeTarget, workload: Workload) -> bool:
     if target.namespace != workload.namespace:
         return False
     pods = [pod.name for pod in list_running_pods(facts, workload)]
     return target.pod in pods or any(service.name == target.service for service in _list_services(facts, workload))
 
 
-def _is_target_of(facts: FactSet, exporter: Exporter, workloads: Sequence[Workload], target: Target) -> bool:
+def _is_target_of(facts: FactSet, exporter: Exporter, workloads: Sequence[Workload], target: ScrapeTarget) -> bool:
     is_probe = ("://" in target.instance and not (target.pod or target.service)) or target.job.startswith("probe/")
     return (exporter.is_prober and is_probe) or any(_scrapes(facts, target, workload) for workload in workloads)
 
@@ -227,7 +229,7 @@ def _has_pods(facts: FactSet, workload: Workload) -> bool:
     return bool(workload.ready) or any(not pod.reason for pod in list_running_pods(facts, workload))
 
 
-def _rank_tool(facts: FactSet, targets: Sequence[Target], exporter: Exporter) -> tuple[bool, bool]:
+def _rank_tool(facts: FactSet, targets: Sequence[ScrapeTarget], exporter: Exporter) -> tuple[bool, bool]:
     """Return whether an exporter has running pods, and whether it has targets."""
     workloads = _list_workloads(facts, exporter)
     has_targets = any(_is_target_of(facts, exporter, workloads, target) for target in targets)
@@ -246,7 +248,7 @@ def _name(subject: Workload | Monitor) -> str:
     return f"{subject.kind} {subject.namespace}/{subject.name}"
 
 
-def _name_target(target: Target) -> str:
+def _name_target(target: ScrapeTarget) -> str:
     """Return a scrape target's pod; without one, its node or address with the path, or else its job."""
     place = target.node or target.instance
     return target.pod or place + target.metrics_path or target.job

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.collect.recording.history import read_lines
 from kubefolio.collect.recording.public_history import choose_public_values, describe_committed, has_private_values
 from kubefolio.config.project import load_project
@@ -21,7 +21,7 @@ ONLY_PRIVATE = "  # only to a private repository"
 """Follows a command that commits or pushes a snapshot."""
 
 
-def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Finding]:
+def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[ResultLine]:
     """Return the warning for a plain snapshot that gets committed; none if the site shows its weak points."""
     if settings.publishes_gaps or is_encrypted(file):
         return []
@@ -31,10 +31,10 @@ def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Find
         "The history beside it has their totals.",
         "Keep the site's folder in a private repository, or encrypt the snapshot: kubefolio init --encrypt",
     )
-    return [Finding("warning", "\n".join(lines))]
+    return [ResultLine("warning", "\n".join(lines))]
 
 
-def examine_histories(settings: Settings) -> Iterator[Finding]:
+def examine_histories(settings: Settings) -> Iterator[ResultLine]:
     """Yield a warning for each history with totals that the site hides: on disk, or in the last commit."""
     project = replace(load_project(CONFIG), settings=settings)
     wanted = list_wanted(project)
@@ -44,9 +44,9 @@ def examine_histories(settings: Settings) -> Iterator[Finding]:
         is_public = _ignore_applications(choose_public_values(project.of_cluster(name), wanted, name))
         if cluster.sources.is_live and has_private_values(read_lines(history), is_public):
             text = f"{history.name} has totals that your site hides. Don't commit it yet"
-            yield Finding("warning", text, "History", next="kubefolio build  # moves them out of Git's sight")
+            yield ResultLine("warning", text, "History", next="kubefolio build  # moves them out of Git's sight")
         if committed := describe_committed(history, is_public):
-            yield Finding("warning", committed, "History")
+            yield ResultLine("warning", committed, "History")
 
 
 def _ignore_applications(is_public: IsPublic) -> IsPublic:

@@ -12,7 +12,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 
 from kubefolio.cli.own_options import place_line
-from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.cli.terminal.output import count, shorten
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way
@@ -38,7 +38,7 @@ _HOW_TO_NAME_SERVICE = "If a tunnel leads straight to a Service, write service/N
 
 def examine_exposure(
     facts: FactSet, area: str, *, can_ask_tunnels: bool = False, can_tick: bool = False
-) -> Iterator[Finding]:
+) -> Iterator[ResultLine]:
     """Yield `doctor`'s findings on one cluster: rejected routes, wrong entries in `exposure`, and unknown exposure.
 
     `area` is the findings' label. `can_ask_tunnels` says that there's an API server, through which cloudflared could
@@ -51,20 +51,20 @@ def examine_exposure(
     unmatched_entries = survey_of(facts).statements.unmatched
     if unmatched_entries and _has_read_every_way(facts):  # otherwise they may name something that wasn't read
         text = f"no route or entrance matches {shorten(unmatched_entries, MAX_NAMED)}.\n{_HOW_TO_NAME_SERVICE}"
-        yield Finding("warning", text, area)
+        yield ResultLine("warning", text, area)
 
     if _find_unsettled(facts):  # the option would settle who reaches these applications
-        yield Finding("warning", _advise_option(facts, can_ask_tunnels=can_ask_tunnels, can_tick=can_tick), area)
+        yield ResultLine("warning", _advise_option(facts, can_ask_tunnels=can_ask_tunnels, can_tick=can_tick), area)
     elif reason := _find_reason_for_unknown(facts):  # no option would help, so there's only the reason to give
-        yield Finding("skipped", f"not known for every application: {reason.missing}", area)
+        yield ResultLine("skipped", f"not known for every application: {reason.missing}", area)
     elif private_ways := _list_forwardable_ways(facts):  # all looks private, but a router may forward a port
         advice = _advise_forwarding(facts, private_ways)
         if can_tick:
             advice += ", or tick it in a list: kubefolio init"
-        yield Finding("ok", f"no object shows a way in from the internet.\n{advice}", area)
+        yield ResultLine("ok", f"no object shows a way in from the internet.\n{advice}", area)
 
 
-def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:
+def list_rejections(facts: FactSet, area: str = "") -> Iterator[ResultLine]:
     """Yield the routes that their controllers don't serve, in one warning for each reason. `area` is its label."""
     if facts.edition == "public":  # redacted facts lack the real names
         return
@@ -76,7 +76,7 @@ def list_rejections(facts: FactSet, area: str = "") -> Iterator[Finding]:
             description += f" ({rejection.subject})"
         routes_by_reason[rejection.reason.missing].add(description)
     for reason, routes in routes_by_reason.items():
-        yield Finding("warning", f"Not served: {shorten(sorted(routes), MAX_NAMED)}\nReason: {reason}.", area)
+        yield ResultLine("warning", f"Not served: {shorten(sorted(routes), MAX_NAMED)}\nReason: {reason}.", area)
 
 
 def has_question(facts: FactSet) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from kubefolio.cli.terminal.output import Finding, count
+from kubefolio.cli.terminal.output import ResultLine, count
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
@@ -14,7 +14,7 @@ def select_about_kinds(problems: Iterable[Problem], cluster: str) -> list[Proble
     return [problem for problem in problems if problem.option == "kinds" and problem.cluster == cluster]
 
 
-def examine_named(facts: FactSet, problems: Sequence[Problem], area: str) -> Iterator[Finding]:
+def examine_named(facts: FactSet, problems: Sequence[Problem], area: str) -> Iterator[ResultLine]:
     """Yield one finding for each entry: the reader's problem with it, or else its counts."""
     failed_kinds = [kind.name for kind in facts.named_kinds if is_failure(kind.counts.value)]
     for kind in facts.named_kinds:
@@ -26,6 +26,6 @@ def examine_named(facts: FactSet, problems: Sequence[Problem], area: str) -> Ite
             at_least = "at least " if kind.counts.origin.partial else ""
             total = f", {at_least}{count(counts.objects, 'object')}" if kind.left_out != "total" else ""
             ready = f", {counts.ready} ready" if counts.with_condition else ""
-            yield Finding("ok", f"{kind.name}{total}{ready}", area)
+            yield ResultLine("ok", f"{kind.name}{total}{ready}", area)
     for problem in problems:
-        yield Finding("error" if problem.subject in failed_kinds else "warning", problem.sentences, area)
+        yield ResultLine("error" if problem.subject in failed_kinds else "warning", problem.sentences, area)

@@ -12,7 +12,7 @@ from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.support.errors import KubefolioError
@@ -22,7 +22,7 @@ _RELEASE = r"(\d+\.\d+\.\d+)"
 _PINNED = re.compile(rf"^[^#\n]*\bkubefolio(?:\[[\w,]*\])? *== *{_RELEASE}", re.MULTILINE)
 
 
-def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
+def examine_builders(left_out: LeftOut) -> Iterator[ResultLine]:
     """Yield a warning for each file that builds the site without us, or with an older release than this one."""
     if not any(path.endswith(PAGE_SUFFIXES) for path in left_out.private):
         return
@@ -32,10 +32,10 @@ def examine_builders(left_out: LeftOut) -> Iterator[Finding]:
         version = parse_semver(release)
         if version and installed and version.numbers < installed.numbers:
             risk = "is older than this one, and may publish what this one keeps private"
-            yield Finding("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
+            yield ResultLine("warning", f"{place} has kubefolio {release}, which {risk}. Before you push, {step}")
 
 
-def _examine_other_configuration() -> Iterator[Finding]:
+def _examine_other_configuration() -> Iterator[ResultLine]:
     """Yield a warning for each of a site's two configurations that its engine would build without us."""
     files = list_config_files(Path())
     for file in files if len(files) > 1 else ():
@@ -44,10 +44,10 @@ def _examine_other_configuration() -> Iterator[Finding]:
             text = (
                 f"{file} lacks {GUARD}, so `zensical build` publishes private pages. For the remedy: kubefolio doctor"
             )
-            yield Finding("warning", text)
+            yield ResultLine("warning", text)
         elif file.name != ZENSICAL_FILE and PLUGIN not in list_plugins(config):
             text = f"{file} lacks the {PLUGIN} plugin, so `mkdocs build` publishes private pages"
-            yield Finding("warning", f"{text}. Add the plugin there too, or delete that file")
+            yield ResultLine("warning", f"{text}. Add the plugin there too, or delete that file")
 
 
 def _list_builders() -> Iterator[tuple[str, str, str]]:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from kubefolio.cli.advice.causes import Diagnosis
 from kubefolio.cli.advice.charts import list_charts, name_values
-from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.cli.terminal.output import ResultLine, shorten
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import OF_NODES, OF_PODS
@@ -33,7 +33,7 @@ _NO_ENDPOINTS = (
 
 def advise_scraping(
     facts: FactSet, results: Sequence[QueryResult], area: str, scrapes: Scrapes = NOT_ASKED, kubectl: str = "kubectl"
-) -> Iterator[Finding]:
+) -> Iterator[ResultLine]:
     """Yield how to get the series that queries lack. A tool that doesn't run isn't missed."""
     empty = [result.id for result in results if result.series == ()]
     unexplained = set(empty) - {"traffic"}  # it never has series
@@ -46,20 +46,20 @@ def advise_scraping(
             continue
         advised.update(lacking)
         if exporter.query.id in empty:
-            yield Finding("warning", "\n".join(diagnoses[exporter.id].explain()), area)
+            yield ResultLine("warning", "\n".join(diagnoses[exporter.id].explain()), area)
         else:
             texts = _explain_empty(facts, exporter, lacking, diagnoses[exporter.id])
-            yield from (Finding("skipped", text, area) for text in texts)
-    yield from (Finding("warning", text, area) for text in _explain_unmeasured_nodes(facts, results, diagnoses))
+            yield from (ResultLine("skipped", text, area) for text in texts)
+    yield from (ResultLine("warning", text, area) for text in _explain_unmeasured_nodes(facts, results, diagnoses))
     if scrapes.lacks_endpoints and "scraped/kube-state-metrics" not in empty:
-        yield Finding("skipped", "\n".join([_NO_ENDPOINTS, *name_values(facts, ["kube"], is_scraped=True)]), area)
+        yield ResultLine("skipped", "\n".join([_NO_ENDPOINTS, *name_values(facts, ["kube"], is_scraped=True)]), area)
     if "api.uptime" in empty and any(API_SERVERS in result.promql for result in results):
         unexplained.discard("api.uptime")
-        yield Finding("warning", f"has nothing on api.uptime\n{_advise_api_server(facts, scrapes)}", area)
+        yield ResultLine("warning", f"has nothing on api.uptime\n{_advise_api_server(facts, scrapes)}", area)
     if unexplained:
         names = shorten(sorted(unexplained), _MAX_NAMED)
         step = "Run each query in Prometheus. Scrape the series that it lacks, or correct the query in measures.yml"
-        yield Finding("warning", f"has nothing on {names}\n{step}", area)
+        yield ResultLine("warning", f"has nothing on {names}\n{step}", area)
 
 
 def _advise_api_server(facts: FactSet, scrapes: Scrapes) -> str:

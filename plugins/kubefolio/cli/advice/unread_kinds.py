@@ -13,7 +13,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.cli.own_options import place_line
-from kubefolio.cli.terminal.output import Finding, count, shorten
+from kubefolio.cli.terminal.output import ResultLine, count, shorten
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.kind_names import BUILT_IN_GROUP, is_full_name, split_entry
@@ -32,7 +32,7 @@ _Type = tuple[str, str]
 """An API group and a Kind."""
 
 
-def suggest_kinds(facts: FactSet, settings: Settings, area: str) -> Iterator[Finding]:
+def suggest_kinds(facts: FactSet, settings: Settings, area: str) -> Iterator[ResultLine]:
     """Yield a hint with the line for `kinds`, if one cluster's applications deploy kinds that aren't read."""
     in_cluster = _count_in_cluster(facts, settings)
     deployed, defined = (in_cluster, {}) if in_cluster else _count_in_git(facts, settings)
@@ -61,7 +61,7 @@ def suggest_kinds(facts: FactSet, settings: Settings, area: str) -> Iterator[Fin
     option = ", ".join([*kept, *(names[kind] for kind in chosen)])
     cluster = next(iter(settings.cluster_names), "")
     lines.append(f"To list and count them, put this line {place_line(f'kinds: [{option}]', cluster)}")
-    yield Finding("skipped", "\n".join(lines), area)
+    yield ResultLine("skipped", "\n".join(lines), area)
 
 
 def _count_in_cluster(facts: FactSet, settings: Settings) -> Counter[_Type]:

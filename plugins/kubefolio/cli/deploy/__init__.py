@@ -34,8 +34,8 @@ from kubefolio.cli.deploy.writers.record import read_record
 from kubefolio.cli.deploy.writers.repository import find_remote
 from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding, working
-from kubefolio.collect.read import glance_at
+from kubefolio.cli.terminal.output import ResultLine, working
+from kubefolio.collect.read import read_without_saving
 from kubefolio.config.load import load_settings
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, SourcesSettings
@@ -49,7 +49,7 @@ _AFTER_WARNINGS = "kubefolio doctor --deploy  # once you've dealt with the warni
 _WRITE = "kubefolio serve  # to go on writing; a push publishes it"
 
 
-def check_deploy() -> Iterator[Finding]:
+def check_deploy() -> Iterator[ResultLine]:
     """Yield the state of each step, and always what to type next. The steps after a failed one have no commands."""
     findings = _check_steps()
     levels = [finding.level for finding in findings]
@@ -64,16 +64,16 @@ def check_deploy() -> Iterator[Finding]:
     yield from (replace(finding, next="") for finding in findings[last + 1 :])
 
 
-def _check_steps() -> list[Finding]:
+def _check_steps() -> list[ResultLine]:
     """Return the state of each step. Nobody is asked about the site's address while an earlier one fails."""
     way = find_way()
     if not way:
         step = "kubefolio init --deploy argocd  # or image, pages or own"
-        return [Finding("error", "nothing publishes it yet", "Site", next=step)]
+        return [ResultLine("error", "nothing publishes it yet", "Site", next=step)]
     if way == "own" and not list_deployed_wheels():
         step = "kubefolio init --deploy own  # to keep it; or argocd, image or pages"
         return [
-            Finding("error", "your own pipeline builds it, but it isn't set up for kubefolio yet", "Site", next=step)
+            ResultLine("error", "your own pipeline builds it, but it isn't set up for kubefolio yet", "Site", next=step)
         ]
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
@@ -102,7 +102,7 @@ def _check_steps() -> list[Finding]:
     return list(dict.fromkeys(findings))  # both releases have the same repository
 
 
-def _check_pages(earlier: list[Finding], settings: Settings, remote: str) -> list[Finding]:
+def _check_pages(earlier: list[ResultLine], settings: Settings, remote: str) -> list[ResultLine]:
     """Return the earlier steps, followed by those of a site on Pages, or of the owner's own pipeline."""
     build = [] if _has_error(earlier) else [check_pages_build(settings)]
     pushed = check_pushed(remote, remote, may_be_public=settings.publishes_gaps or not has_plain_snapshot(settings))
@@ -113,7 +113,7 @@ def _check_pages(earlier: list[Finding], settings: Settings, remote: str) -> lis
     return _check_address(findings, url, remote, FactSet())
 
 
-def _add_collector(earlier: list[Finding], settings: Settings, facts: FactSet) -> list[Finding]:
+def _add_collector(earlier: list[ResultLine], settings: Settings, facts: FactSet) -> list[ResultLine]:
     """Return the earlier steps with the collector's. If only the push is missing, its commands follow that at once."""
     if not has_collector():
         return earlier
@@ -125,11 +125,11 @@ def _add_collector(earlier: list[Finding], settings: Settings, facts: FactSet) -
     return [*findings, *own]
 
 
-def _check_address(earlier: list[Finding], url: str, remote: str, facts: FactSet) -> list[Finding]:
+def _check_address(earlier: list[ResultLine], url: str, remote: str, facts: FactSet) -> list[ResultLine]:
     """Return the earlier steps, followed by whether the public site is online."""
     if _has_error(earlier):
         address = f"{url} is " if urlsplit(url).hostname else ""
-        return [*earlier, Finding("skipped", f"{address}not checked: it needs the steps above", "Site")]
+        return [*earlier, ResultLine("skipped", f"{address}not checked: it needs the steps above", "Site")]
     return [*earlier, *check_online(url, remote, facts)]
 
 
@@ -138,15 +138,15 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     cluster = settings.sources.kubernetes or KubernetesSettings()
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
     with working("Reading"):
-        facts = glance_at(Project(CONFIG, settings), sources)
+        facts = read_without_saving(Project(CONFIG, settings), sources)
     return state_exposure(facts, settings.exposure)
 
 
-def _has_error(findings: list[Finding]) -> bool:
+def _has_error(findings: list[ResultLine]) -> bool:
     return any(finding.level == "error" for finding in findings)
 
 
-def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
+def _check_folder(way: str, settings: Settings) -> Iterator[ResultLine]:
     unsafe = [finding for finding in examine_histories(settings) if finding.next]
     for finding in check_files(settings):  # an error holds back the command that would commit it
         yield replace(finding, level="error") if finding in unsafe else finding
@@ -160,7 +160,7 @@ def _check_folder(way: str, settings: Settings) -> Iterator[Finding]:
         yield from check_encryption(way_of_ci, settings)
 
 
-def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_private_site: bool) -> Iterator[Finding]:
+def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_private_site: bool) -> Iterator[ResultLine]:
     cluster = settings.sources.kubernetes or KubernetesSettings()
     application = read_application()
     values = read_effective_values()
@@ -183,4 +183,4 @@ def _check_argocd(settings: Settings, remote: str, facts: FactSet, *, has_privat
     if find_edition(values) == "private" and not _has_error(in_cluster):
         forward = [*name_kubectl(cluster), "-n", application.namespace, "port-forward", f"svc/{application.name}"]
         text = f"to open the private site at http://127.0.0.1:8080:\n{shlex.join(forward)} 8080:80"
-        yield Finding("skipped", text, "Site")
+        yield ResultLine("skipped", text, "Site")

@@ -14,7 +14,7 @@ from kubefolio.cli.deploy.planned import add_planned
 from kubefolio.cli.deploy.values import has_route
 from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.deploy.writers.values import read_section
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend, Hop, Way
 from kubefolio.facts.factset import FactSet
@@ -34,7 +34,7 @@ _TO_SETTLE = "Say what's public with the 'exposure' option in mkdocs.yml."
 _TO_FOLLOW = "It may lead there even so, now or later. Remove it, or check again once that has changed."
 
 
-def check_access(facts: FactSet) -> Iterator[Finding]:
+def check_access(facts: FactSet) -> Iterator[ResultLine]:
     """Yield who reaches the release, now or once its values are synced; nothing if it serves the public site."""
     values = read_effective_values()
     if find_edition(values) == "public":
@@ -46,22 +46,24 @@ def check_access(facts: FactSet) -> Iterator[Finding]:
         text = (
             "names no edition, so the pod builds the private site, as mkdocs.yml says. Set edition: public or private"
         )
-        yield Finding("warning", text, file=find_values())
+        yield ResultLine("warning", text, file=find_values())
     elif has_route(values) and not policy.get("from"):
         text = "a route to the private site needs the namespace of your gateway's pods. Set networkPolicy.from"
-        yield Finding("error", text, file=find_values())
+        yield ResultLine("error", text, file=find_values())
     if platform(facts).enforces_policies is False:
-        yield Finding("warning", "every pod can open the private site: nothing enforces network policies", "Access")
+        yield ResultLine("warning", "every pod can open the private site: nothing enforces network policies", "Access")
     elif not policy.get("enabled", True):
-        yield Finding("warning", "every pod can open the private site. Set networkPolicy.enabled", file=find_values())
+        yield ResultLine(
+            "warning", "every pod can open the private site. Set networkPolicy.enabled", file=find_values()
+        )
     for other in seen(facts.network_policies):
         is_beside = other.namespace == site.namespace and other.name != site.name
         if is_beside and other.ingress_rules != 0 and other.selector.selects(_label_pods(site)):
             text = f"NetworkPolicy {other.namespace}/{other.name} also admits traffic to the private site. Check it"
-            yield Finding("warning", text, "Access")
+            yield ResultLine("warning", text, "Access")
 
 
-def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSet) -> Finding:
+def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSet) -> ResultLine:
     now = _start_stopped(facts)
     planned = add_planned(now, site, values)
     ways = [*_list_ways(site, now), *_list_ways(site, planned)]
@@ -69,22 +71,22 @@ def _check_internet(site: SiteApplication, values: dict[str, Any], facts: FactSe
     for way in unguarded:
         if way.zone == "internet":
             text = f"the private site is open to the internet through {_name_way(way)}, without a known sign-in"
-            return Finding("error", f"{text}.\n{_REMEDY}", "Access")
+            return ResultLine("error", f"{text}.\n{_REMEDY}", "Access")
     doubtful = [way for way in unguarded if way.zone == "unknown"]
     for way in doubtful:
         if way.through:
             text = f"the internet may reach the private site through {_name_way(way)}, without a known sign-in"
-            return Finding("error", f"{text}.\n{_TO_SETTLE}", "Access")
+            return ResultLine("error", f"{text}.\n{_TO_SETTLE}", "Access")
     text = "can't tell whether the internet reaches the private site"
     for obstacle in chain(_list_obstacles(site, now), _list_obstacles(site, planned)):
-        return Finding("error", f"{text} through {obstacle}.\n{_TO_FOLLOW}", "Access")
+        return ResultLine("error", f"{text} through {obstacle}.\n{_TO_FOLLOW}", "Access")
     if gap := find_exposure_gap(facts, site.namespace):
-        return Finding("error" if has_route(values) else "warning", f"{text}: {gap.missing}", "Access")
+        return ResultLine("error" if has_route(values) else "warning", f"{text}: {gap.missing}", "Access")
     if doubtful:
-        return Finding("warning", f"{text}.\n{_TO_SETTLE}", "Access")
+        return ResultLine("warning", f"{text}.\n{_TO_SETTLE}", "Access")
     if methods := sorted({way.sign_in for way in ways if way.zone in ("internet", "unknown")}):
-        return Finding("ok", f"from the internet, the private site needs a sign-in: {', '.join(methods)}", "Access")
-    return Finding("ok", "found no way from the internet to the private site", "Access")
+        return ResultLine("ok", f"from the internet, the private site needs a sign-in: {', '.join(methods)}", "Access")
+    return ResultLine("ok", "found no way from the internet to the private site", "Access")
 
 
 def _list_ways(site: SiteApplication, facts: FactSet) -> Iterator[Way]:

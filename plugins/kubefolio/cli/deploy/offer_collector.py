@@ -9,7 +9,7 @@ import click
 from kubefolio.cli.deploy.writers.collector import list_other_branches
 from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
 from kubefolio.cli.deploy.writers.repository import find_repository
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.support.errors import SettingsError
@@ -36,12 +36,12 @@ def choose_collector(way: str, settings: Settings, snapshot: str, *, asks: bool,
     return click.confirm("  Keep the data fresh with a collector?", default=False, err=True)
 
 
-def mention_collector(way: str, settings: Settings, snapshot: str) -> list[Finding]:
+def mention_collector(way: str, settings: Settings, snapshot: str) -> list[ResultLine]:
     """Return how to get a collector later, if the site could have one."""
     if has_collector() or not _may_need_one(settings) or _find_obstacle(way, settings, snapshot):
         return []
     command = f"kubefolio init --deploy {way} --collector"
-    return [Finding("skipped", f"The data gets old until you save it again. To have a CronJob do that: {command}")]
+    return [ResultLine("skipped", f"The data gets old until you save it again. To have a CronJob do that: {command}")]
 
 
 def _may_need_one(settings: Settings) -> bool:

@@ -15,7 +15,7 @@ from kubefolio.cli.deploy.writers.own_build import list_own_builds, runs_kubefol
 from kubefolio.cli.deploy.writers.packages import refuse_unfit_requirements
 from kubefolio.cli.deploy.writers.record import RECORD, read_record
 from kubefolio.cli.deploy.writers.release import choose_image
-from kubefolio.cli.deploy.writers.repository import Repository, find_repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository, find_repository
 from kubefolio.cli.deploy.writers.values import NO_TAG
 from kubefolio.cli.options import CONFIG
 from kubefolio.config.mkdocs_yml import read_options
@@ -83,7 +83,7 @@ def _refuse_other_values(way: str, image: str) -> None:
         raise SettingsError(f"{values} names another image. Set image.repository there")
 
 
-def _ask_image(repository: Repository, *, asks: bool) -> str:
+def _ask_image(repository: SiteRepository, *, asks: bool) -> str:
     host = urlsplit(repository.url).hostname
     path = choose_image(repository).partition("/")[2]
     example = f"{host}:5050/{path}"

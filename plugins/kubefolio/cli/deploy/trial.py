@@ -20,7 +20,7 @@ from kubefolio.cli.deploy.writers.pipelines import list_snapshots, name_build
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import MARKS, Finding, working
+from kubefolio.cli.terminal.output import MARKS, ResultLine, working
 from kubefolio.collect.reading.collected import has_snapshot
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import EDITION, export_overrides, override
@@ -45,7 +45,7 @@ _KINDS = {
 }
 
 
-def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]:
+def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[ResultLine]:
     """Yield whether the site builds on this computer, and what its pages won't be allowed to load."""
     if values.get("mode") != "image":
         command = "kubefolio build --no-strict"
@@ -57,10 +57,10 @@ def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[Finding]
         if build.level == "ok":
             yield _check_policy(Path(folder, "site"), values, settings)
         else:
-            yield Finding("skipped", "not checked: it needs the build", "Policy")
+            yield ResultLine("skipped", "not checked: it needs the build", "Policy")
 
 
-def check_pages_build(settings: Settings) -> Finding:
+def check_pages_build(settings: Settings) -> ResultLine:
     """Return whether the command of the pipeline for Pages, or of the owner's, builds the public site here."""
     repository = find_repository()
     ours = Path(find_pipeline(repository, "site"))
@@ -69,13 +69,13 @@ def check_pages_build(settings: Settings) -> Finding:
         named = _NAMED_EDITION.findall(read_if_there(pipeline))
         if "private" in (named or [read_default_edition()]):
             text = f"would publish the private site. Set {EDITION} to public for its build"
-            return Finding("error", text, file=pipeline.as_posix())
+            return ResultLine("error", text, file=pipeline.as_posix())
     if _has_snapshots(settings):
         command = name_build(settings)
     elif has_collector():  # it hasn't pushed yet, and will read what this computer does
         command = "kubefolio build"
     else:
-        return Finding("skipped", "not checked: the snapshot is on a collector's branch", "Build")
+        return ResultLine("skipped", "not checked: the snapshot is on a collector's branch", "Build")
     if any("--no-strict" in read_code(pipeline) for pipeline in pipelines):
         command += " --no-strict"
     with TemporaryDirectory(prefix="kubefolio-") as folder:
@@ -86,7 +86,7 @@ def _has_snapshots(settings: Settings) -> bool:
     return all(has_snapshot(Path(file)) for _, file, _ in list_snapshots(settings))
 
 
-def _build(command: str, folder: str, edition: str) -> Finding:
+def _build(command: str, folder: str, edition: str) -> ResultLine:
     """Return whether a build succeeds. The owner's site and history stay as they are."""
     arguments = [sys.executable, "-m", *command.split(), f"--site-dir={folder}/site"]
     with working("Building the site"), override(edition=edition, history=f"{folder}/history.jsonl"):
@@ -96,8 +96,8 @@ def _build(command: str, folder: str, edition: str) -> Finding:
         if edition != load_settings(CONFIG).edition:
             command = f"{EDITION}={edition} {command}"
         text = "\n".join((f"the {edition} site doesn't build", *_list_errors(build.stderr)[:1]))
-        return Finding("error", text, "Build", next=f"{command}  # says more")
-    return Finding("ok", f"the {edition} site builds on this computer", "Build")
+        return ResultLine("error", text, "Build", next=f"{command}  # says more")
+    return ResultLine("ok", f"the {edition} site builds on this computer", "Build")
 
 
 def _list_errors(output: bytes) -> list[str]:
@@ -106,11 +106,11 @@ def _list_errors(output: bytes) -> list[str]:
     return re.findall(rf"(?m)^  {re.escape(mark)} (.+)", output.decode(errors="replace"))
 
 
-def _check_policy(site: Path, values: dict[str, Any], settings: Settings) -> Finding:
+def _check_policy(site: Path, values: dict[str, Any], settings: Settings) -> ResultLine:
     allowed = {}
     for directive, sources in read_section(values, _SETTING).items():
         if not isinstance(sources, list):
-            return Finding("error", f"{_SETTING}.{directive}: write a list, in [ ]", file=find_values())
+            return ResultLine("error", f"{_SETTING}.{directive}: write a list, in [ ]", file=find_values())
         allowed[directive] = list(map(str, sources))
     name = _SETTING
     place = find_values()
@@ -120,13 +120,13 @@ def _check_policy(site: Path, values: dict[str, Any], settings: Settings) -> Fin
         place = "the options of the kubefolio plugin"
     blocked = find_blocked(site, str(values.get("host")), allowed)
     if not blocked:
-        return Finding("ok", "found nothing in your pages that nginx blocks", "Policy")
+        return ResultLine("ok", "found nothing in your pages that nginx blocks", "Policy")
     for directive, sources in blocked.items():
         allowed[directive] = [*allowed.get(directive, ()), *sources]
     kinds = ", ".join(_KINDS[directive] for directive in blocked)
     if find_edition(values) == "private":
         text = f"nginx will block some {kinds} on the private site. Allow only what may see its pages, in {name}"
-        return Finding("skipped", text, "Policy")
+        return ResultLine("skipped", text, "Policy")
     setting = yaml.safe_dump({name: allowed}, default_flow_style=None, width=sys.maxsize)
     text = f"nginx will block some {kinds}.\nTo allow them, set in {place}:\n{setting.rstrip()}"
-    return Finding("warning", text, "Policy")
+    return ResultLine("warning", text, "Policy")

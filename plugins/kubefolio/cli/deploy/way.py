@@ -23,7 +23,7 @@ from kubefolio.cli.deploy.writers.layout import (
 )
 from kubefolio.cli.deploy.writers.own_build import list_own_builds
 from kubefolio.cli.deploy.writers.record import read_record
-from kubefolio.cli.deploy.writers.repository import Repository, find_repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository, find_repository
 from kubefolio.config.mkdocs_yml import read_config
 
 _PAGES_JOB = re.compile(r"actions/deploy-pages|actions-gh-pages|gh-deploy|^pages:", re.MULTILINE)
@@ -74,7 +74,7 @@ def find_way_of_ci() -> str:
     return "own" if read_record().has_own_pipeline else ""
 
 
-def _has_our_pages_job(repository: Repository) -> bool:
+def _has_our_pages_job(repository: SiteRepository) -> bool:
     """Return whether the repository has the job from `init --deploy pages`, which publishes the site on Pages."""
     pipeline = Path(find_pipeline(repository, "site"))
     if repository.is_gitlab:  # one file has all our jobs there, so it may only build the collector's image

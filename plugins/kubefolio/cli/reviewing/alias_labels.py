@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from kubefolio.cli.site import open_site
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.overrides import override
 from kubefolio.privacy.aliases import ALIAS, read_table
 from kubefolio.support.language import tr_known, use_language
 
 
-def explain_labels() -> list[Finding]:
+def explain_labels() -> list[ResultLine]:
     """Return a line for each label of the public site, with the name behind it, if the owner's table has that."""
     with override(edition="public"):
         site = open_site()
@@ -22,5 +22,5 @@ def explain_labels() -> list[Finding]:
             for alias, label in dict.fromkeys((*labels.by_alias.items(), *labels.by_namespace.items())):
                 name = ALIAS.sub(lambda part: table.get(part[0], "?"), alias)
                 lines.append(f"{prefix}{tr_known(label)} is {name} ({alias})")
-    warnings = [Finding.of(problem, "warning") for problem in site.problems]
-    return [*warnings, Finding("ok", "\n".join(lines) or "No node or application has a private name")]
+    warnings = [ResultLine.of(problem, "warning") for problem in site.problems]
+    return [*warnings, ResultLine("ok", "\n".join(lines) or "No node or application has a private name")]

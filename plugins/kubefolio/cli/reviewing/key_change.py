@@ -14,9 +14,9 @@ from pathlib import Path
 from kubefolio.authoring.mentions import describe_mention, find_mentions
 from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key
-from kubefolio.collect.policy import GLANCE
+from kubefolio.collect.policy import UNSAVED
 from kubefolio.collect.read import read_clusters
 from kubefolio.collect.recording.history import locate_private
 from kubefolio.collect.recording.recall import fingerprint_uptime
@@ -91,7 +91,7 @@ def _take_letters(alias: str) -> str:
     return alias.partition("-")[2].removesuffix(".example")
 
 
-def change_key(old_file: Path) -> list[Finding]:
+def change_key(old_file: Path) -> list[ResultLine]:
     """Rewrite the choices, the histories and encrypted snapshots, all or none. The file has the old key or table."""
     with override(edition="public"):
         project = load_project(CONFIG)
@@ -124,7 +124,7 @@ def change_key(old_file: Path) -> list[Finding]:
         step += " --accept-loss"
     changed = ", ".join(map(os.path.relpath, files)) or "no file"
     text = f"Changed {changed} to the new key.\nGive that key to CI as {KEY}, and to your pods"
-    return [Finding("ok", text, next=step), *(Finding("warning", warning) for warning in warnings)]
+    return [ResultLine("ok", text, next=step), *(ResultLine("warning", warning) for warning in warnings)]
 
 
 def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str]:
@@ -197,7 +197,7 @@ def _read_cluster(project: Project, translation: _Translation) -> FactSet:
     wanted = Wanted(load_catalogue(settings.measures, settings.standard), fingerprint=translation.fingerprint)
     problems: list[Problem] = []
     with working("Reading"):
-        (reading,) = read_clusters(project, wanted, GLANCE, problems.extend)
+        (reading,) = read_clusters(project, wanted, UNSAVED, problems.extend)
     facts = reading.cluster.facts
     refuse_unread(facts, "the site keeps its old key", problems)
     return facts

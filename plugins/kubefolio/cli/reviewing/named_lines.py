@@ -11,7 +11,7 @@ from kubefolio.authoring.mentions import (
     find_mentions,
     find_unapproved_lines,
 )
-from kubefolio.cli.terminal.output import Finding, Level
+from kubefolio.cli.terminal.output import Level, ResultLine
 from kubefolio.collect.edition import Edition
 from kubefolio.config.project import Project
 from kubefolio.privacy.decisions import FILE
@@ -22,7 +22,9 @@ from kubefolio.support.problems import Place
 from kubefolio.support.terminal import is_owners_terminal
 
 
-def find_private_names(project: Project, known: Iterable[KnownValue], names: Names | None = None) -> Iterator[Finding]:
+def find_private_names(
+    project: Project, known: Iterable[KnownValue], names: Names | None = None
+) -> Iterator[ResultLine]:
     """Yield each line of the owner's pages with a name that `public.yml` keeps private. `names` knows the accepted."""
     private = [value for value in known if value.kind == "name"]
     problem = f"has a name that {FILE} keeps private"
@@ -36,15 +38,15 @@ def find_private_names(project: Project, known: Iterable[KnownValue], names: Nam
     for name, place, _, entry in mentions:
         if place.file.endswith(".md") and place.line and entry not in accepted:
             word = f', "{name}"' if is_owners_terminal() else ""
-            yield Finding(
+            yield ResultLine(
                 "error", f"{problem}{word}.\n{step}", "Names", conceal_in_path(place.file, in_paths), place.line
             )
 
 
-def find_unapproved_names(project: Project, edition: Edition) -> Iterator[Finding]:
+def find_unapproved_names(project: Project, edition: Edition) -> Iterator[ResultLine]:
     """Yield a warning for each line with a name that isn't published."""
     return _describe(find_unapproved_lines(project, edition), "warning", HAS_UNAPPROVED)
 
 
-def _describe(places: Iterable[Place], level: Level, problem: str) -> Iterator[Finding]:
-    return (Finding(level, f"{problem}.\n{TO_PUBLISH}", "Names", place.file, place.line) for place in places)
+def _describe(places: Iterable[Place], level: Level, problem: str) -> Iterator[ResultLine]:
+    return (ResultLine(level, f"{problem}.\n{TO_PUBLISH}", "Names", place.file, place.line) for place in places)

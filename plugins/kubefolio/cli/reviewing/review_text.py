@@ -15,13 +15,13 @@ from kubefolio.authoring.own_texts import open_own_files
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.choices import ask_choice, ask_yes_or_no
-from kubefolio.cli.terminal.output import Finding, count, working
+from kubefolio.cli.terminal.output import ResultLine, count, working
 from kubefolio.collect.policy import TRIAL
 from kubefolio.config.overrides import override
 from kubefolio.config.project import Project, load_project
 from kubefolio.pipeline.build import Build
 from kubefolio.privacy.decisions import FILE, write_decisions
-from kubefolio.privacy.findings import Leak, Mention, is_acceptable, write_entry
+from kubefolio.privacy.findings import Leak, PrivateMention, is_acceptable, write_entry
 from kubefolio.privacy.gate import WHY_MISSING
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.tracing import OwnFiles, is_accepted
@@ -58,7 +58,7 @@ class Manner:
 
 def review_text(
     project: Project, known: Sequence[KnownValue], manner: Manner, *, has_mentions: bool = False
-) -> list[Finding]:
+) -> list[ResultLine]:
     """Let the owner accept what the privacy scan finds in their own text, and save that in `public.yml`.
 
     Return how much was accepted and what still stops the build, without quoting a private value.
@@ -76,7 +76,7 @@ def review_text(
     try:
         leaks = _find_leaks(settings.engine)
     except KubefolioError as error:
-        return [Finding("warning", f"Your own text wasn't reviewed, because the site can't be built:\n{error}")]
+        return [ResultLine("warning", f"Your own text wasn't reviewed, because the site can't be built:\n{error}")]
 
     asks_again = manner.repeats and manner.asks
     settled_entries = () if asks_again else decisions.text
@@ -157,7 +157,7 @@ def _ask_about_credential(leak: Leak, earlier: Collection[str]) -> bool:
     return ask_yes_or_no("Is it only an example, which opens nothing?", default=leak.entry in earlier)
 
 
-def _ask_about_mention(mention: Mention, earlier: Collection[str]) -> bool:
+def _ask_about_mention(mention: PrivateMention, earlier: Collection[str]) -> bool:
     click.echo("", err=True)
     click.echo(plain(f"  {mention.place}: {textwrap.shorten(mention.text, _LINE_WIDTH, placeholder=' …')}"), err=True)
     return ask_yes_or_no(
@@ -170,10 +170,10 @@ def _show_value(leak: Leak) -> str:
     return f"{first} …" if rest else first
 
 
-def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[Finding]:
+def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[ResultLine]:
     if chosen:
         text = f"Saved {FILE}: {count(len(chosen), 'finding')} in your own text may be public. See 'text' there."
-        yield Finding("ok", text)
+        yield ResultLine("ok", text)
     for leak in left:
         finding = leak.finding
         step = ""
@@ -190,4 +190,4 @@ def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[Finding]:
             text += f" {WHY_MISSING}."
         elif not finding.can_be_accepted:
             text += " Remove it first: a review can't accept it."
-        yield Finding("warning", text, "Text", finding.place.file, finding.place.line, next=step)
+        yield ResultLine("warning", text, "Text", finding.place.file, finding.place.line, next=step)

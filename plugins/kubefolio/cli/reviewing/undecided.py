@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from kubefolio.cli.reviewing.waiting import describe_waiting
-from kubefolio.cli.terminal.output import Finding, Level, count
+from kubefolio.cli.terminal.output import Level, ResultLine, count
 from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.gate import SHOWN
 from kubefolio.privacy.names import Names
@@ -19,7 +19,7 @@ _KINDS_DECIDED_AS_A_WHOLE = {"domains": "hosts", "nodes": "nodes", "objects": "o
 
 def check_names(
     names: Names, *, strict: bool = False, shown: Collection[FactSet] = (), lists_aliases: bool = True
-) -> Iterator[Finding]:
+) -> Iterator[ResultLine]:
     """Yield what still needs `kubefolio review`, without any real name, since CI logs may be public.
 
     `names` has the site's names and the owner's decisions, and `shown` has the facts of each cluster.
@@ -31,7 +31,7 @@ def check_names(
     if waiting.aliases:  # the review that these need also asks about hosts, nodes and other objects
         yield replace(describe_waiting(waiting), level=level, next="kubefolio review")
         if lists_aliases and not is_count_unknown:
-            yield Finding("skipped", ", ".join(sorted(waiting.aliases)[:SHOWN]), "Names")
+            yield ResultLine("skipped", ", ".join(sorted(waiting.aliases)[:SHOWN]), "Names")
         return
 
     groups = list_groups(names, shown)
@@ -39,14 +39,14 @@ def check_names(
         yield describe_waiting(waiting)
 
     if kinds := _list_undecided_kinds(names):
-        yield Finding(level, f"private until you review them: {', '.join(kinds)}", "Others", next="kubefolio review")
+        yield ResultLine(level, f"private until you review them: {', '.join(kinds)}", "Others", next="kubefolio review")
         return
 
     # `domains.others` in public.yml covers new hosts, but `review` still asks about those that the internet reaches.
     new_internet_hosts = sum(len(group.new & group.on_internet) for group in groups)
     if new_internet_hosts:
         text = f"{count(new_internet_hosts, 'host')} on the internet to review, and private until then"
-        yield Finding("skipped", text, "Hosts")
+        yield ResultLine("skipped", text, "Hosts")
 
 
 def _list_undecided_kinds(names: Names) -> list[str]:

@@ -10,7 +10,7 @@ from pathlib import Path
 from kubefolio.authoring.own_texts import INSTRUCTIONS
 from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.terminal.output import Finding, shorten
+from kubefolio.cli.terminal.output import ResultLine, shorten
 from kubefolio.collect.name_survey import NameSurvey
 from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.project import Project
@@ -31,7 +31,7 @@ _APPLICATION = re.compile(r"(?:app:|apps/|@|(?:name|application)=)\W*([\w./-]+)|
 _VALUE = re.compile(r"""[^\s,"'\[\]{}]+""")
 
 
-def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[Finding]:
+def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[ResultLine]:
     """Yield one warning about the paths, links and options that name an application with an alias."""
     settings = project.settings
     private = _list_private_titles(names)
@@ -56,10 +56,10 @@ def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[Finding]:
         by_hand = settings.sources.gitops.applied_by_hand if settings.sources.gitops else None
         if any(_find_names(folder, private) for folder in by_hand or ()):
             lines.append("In applied_by_hand, name the folder above it, if you apply everything in that.")
-        yield Finding("warning", "\n".join(lines))
+        yield ResultLine("warning", "\n".join(lines))
 
 
-def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[Finding]:
+def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[ResultLine]:
     """Yield a warning about the entries of `exposure` with a host or a name that the public site doesn't show."""
     answers = _list_answers(settings)
     entries = dict.fromkeys(entry for stated in answers for entry in stated.entries)
@@ -79,7 +79,7 @@ def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[
         lines.append("Add `others: unknown` then, or what the internet reaches may be shown as private.")
     for stated in answers:
         lines += _offer_gateways(stated, private, survey)
-    yield Finding("warning", "\n".join(lines))
+    yield ResultLine("warning", "\n".join(lines))
 
 
 def _list_private_titles(names: Names) -> frozenset[str]:

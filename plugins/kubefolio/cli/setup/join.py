@@ -16,7 +16,7 @@ from kubefolio.cli.setup.writers.join import Edit, choose_prefix, plan_edits, sa
 from kubefolio.cli.setup.writers.join.engine import find_engines
 from kubefolio.cli.setup.writers.join.home import plan_stack
 from kubefolio.cli.setup.writers.starter import name_cluster
-from kubefolio.cli.terminal.output import Finding, choose
+from kubefolio.cli.terminal.output import ResultLine, choose
 from kubefolio.config.load import parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
@@ -49,7 +49,7 @@ def join_site(
     tunnels: Sequence[str] = (),
     exposure: StatedExposure | None = None,
     gets_recipe: bool = False,
-) -> list[Finding]:
+) -> list[ResultLine]:
     """Add kubefolio to a site, and return what changed.
 
     `about` are its sources as on the command line, and `enter` is the command that leads to its folder.
@@ -76,15 +76,15 @@ def join_site(
         "kubefolio review  # choose what may be public\n"
         "kubefolio build  # write the public site"
     )
-    findings = [Finding("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
+    findings = [ResultLine("ok", f"Added the cluster's pages to your site, below {prefix}", next=steps), about_engine]
     findings += map(describe_edit, edits)
     if len(files) == 1 and engine != "zensical":
-        findings.append(Finding("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
-    findings += (Finding("warning", text) for text in _list_warnings(folder, config, options))
+        findings.append(ResultLine("skipped", f"{GUARD} only stops `zensical build`, which would skip both plugins"))
+    findings += (ResultLine("warning", text) for text in _list_warnings(folder, config, options))
     return [*findings, *_describe_guard(folder, engine, gets_recipe=gets_recipe)]
 
 
-def offer_stack(settings: Settings) -> list[Finding]:
+def offer_stack(settings: Settings) -> list[ResultLine]:
     """Add the picture of the stack to the home page of the owner's site in this folder, if they agree."""
     edits = [] if settings.look or settings.is_example else plan_stack(Path(), settings.engine)
     if not (edits and click.confirm(f"\n  Add a picture of your stack to {edits[0].file}?", default=True)):
@@ -93,10 +93,10 @@ def offer_stack(settings: Settings) -> list[Finding]:
     return list(map(describe_edit, edits))
 
 
-def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
+def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, ResultLine]:
     """Return the engine that builds the site, and a line that says how that's known."""
     if engine := read_overrides().get("engine"):
-        return engine, Finding("ok", f"{ENGINES.get(engine, engine)} builds it")
+        return engine, ResultLine("ok", f"{ENGINES.get(engine, engine)} builds it")
     clues = find_engines(folder)
     if len(clues) > 1 and asks:
         rows = [(ENGINES[clue.engine], f"as in {clue.file}") for clue in clues]
@@ -105,7 +105,7 @@ def _choose_engine(folder: Path, *, asks: bool) -> tuple[str, Finding]:
     text = f"{ENGINES[chosen.engine]} builds it, as in {chosen.file}"
     for other in others:
         text += f". If it's {ENGINES[other.engine]}, as in {other.file}, add 'engine: {other.engine}' below '{PLUGIN}'"
-    return chosen.engine, Finding("warning" if others else "ok", text)
+    return chosen.engine, ResultLine("warning" if others else "ok", text)
 
 
 def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str, Any]) -> Iterator[str]:
@@ -117,17 +117,17 @@ def _list_warnings(folder: Path, config: Mapping[str, Any], options: Mapping[str
         yield _OTHER_MERMAID
 
 
-def _describe_guard(folder: Path, engine: str, *, gets_recipe: bool) -> Iterator[Finding]:
+def _describe_guard(folder: Path, engine: str, *, gets_recipe: bool) -> Iterator[ResultLine]:
     stops = "From now on `zensical build` stops, because it would leave out the cluster's pages and the scan."
     if engine == "zensical" and gets_recipe:  # other advice would have them install kubefolio in their image
-        yield Finding("skipped", f"{stops}\nUse `kubefolio build`, as in the steps below.")
+        yield ResultLine("skipped", f"{stops}\nUse `kubefolio build`, as in the steps below.")
     elif engine == "zensical":
-        yield Finding("warning", f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`.")
+        yield ResultLine("warning", f"{stops}\nWherever you run it, install kubefolio and use `kubefolio build`.")
     elif (folder / ZENSICAL_FILE).exists():
-        yield Finding("warning", f"{stops}\nUse: kubefolio build --engine zensical")
+        yield ResultLine("warning", f"{stops}\nUse: kubefolio build --engine zensical")
 
 
-def examine_guard(folder: Path, engine: str) -> list[Finding]:
+def examine_guard(folder: Path, engine: str) -> list[ResultLine]:
     """Return a warning if Zensical is in use, and its own command would build the site without us."""
     files = list_config_files(folder)
     if not files or GUARD in str(read_config_file(files[-1])):
@@ -139,4 +139,4 @@ def examine_guard(folder: Path, engine: str) -> list[Finding]:
         f"To make it stop, add \"{GUARD}\" to the 'modules' of the 'macros' plugin in {files[-1].name}.\n"
         "If that plugin is new, also set its 'render_by_default' to false."
     )
-    return [Finding("warning", text, "Engine")]
+    return [ResultLine("warning", text, "Engine")]

@@ -14,7 +14,7 @@ import click
 from kubefolio.cli.advice.metrics import discover
 from kubefolio.cli.deploy.writers.vendor import CHART
 from kubefolio.cli.site import open_site
-from kubefolio.cli.terminal.output import Finding
+from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.environment import find_source
 from kubefolio.config.overrides import override
 from kubefolio.config.settings import SourcesSettings
@@ -37,11 +37,11 @@ def reading_only(words: list[str]) -> Iterator[None]:
         yield
 
 
-def find_more_sources(facts: FactSet, known: SourcesSettings, *, asks: bool) -> tuple[dict[str, str], list[Finding]]:
+def find_more_sources(facts: FactSet, known: SourcesSettings, *, asks: bool) -> tuple[dict[str, str], list[ResultLine]]:
     """Return the URLs that a site with the `known` sources lacks, by their option, and what to say of them."""
     cluster = known.kubernetes
     urls = {}
-    findings: list[Finding] = []
+    findings: list[ResultLine] = []
     if cluster and not cluster.dump and not known.prometheus:
         discovery = discover(seen(facts.services) if facts.observed_at else list_services(cluster), cluster)
         urls["prometheus"] = discovery.url
@@ -64,11 +64,11 @@ def _find_repository(facts: FactSet) -> str:
     return next((url.replace("ssh://", "ssh://git@") for url, _ in urls.most_common(1)), "")  # facts keep no user
 
 
-def _offer_repository(url: str, *, asks: bool) -> tuple[str, Finding]:
+def _offer_repository(url: str, *, asks: bool) -> tuple[str, ResultLine]:
     """Return the URL if the owner wants it and it can be read, and what to say. Only a yes contacts its server."""
     later = f"type in the site's folder: kubefolio init --from {shlex.quote(url)}"
     if not (asks and click.confirm(f"\n  Your cluster deploys from {url}.\n  Read that repository too?")):
-        return "", Finding("skipped", f"Your GitOps repository isn't connected. To add it, {later}")
+        return "", ResultLine("skipped", f"Your GitOps repository isn't connected. To add it, {later}")
     try:
         with reading_only([url]), override(edition="private", prometheus=""):
             repository = open_site().edition.facts.repository.value
@@ -77,5 +77,5 @@ def _offer_repository(url: str, *, asks: bool) -> tuple[str, Finding]:
         problem = str(error)
     if problem:
         step = "Clone it yourself, then type in the site's folder: kubefolio init --from FOLDER"
-        return "", Finding("warning", f"{url} isn't connected: {problem}.\n{step}")
-    return url, Finding("ok", f"Using {url}")
+        return "", ResultLine("warning", f"{url} isn't connected: {problem}.\n{step}")
+    return url, ResultLine("ok", f"Using {url}")

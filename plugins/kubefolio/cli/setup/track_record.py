@@ -8,11 +8,11 @@ import click
 
 from kubefolio.cli.setup.questions import ask
 from kubefolio.cli.setup.writers.starter import PROJECT
-from kubefolio.cli.terminal.output import Finding, show
+from kubefolio.cli.terminal.output import ResultLine, show
 from kubefolio.sources.gitops.files import checkout
 from kubefolio.sources.gitops.files.log_cache import LogCache
 from kubefolio.sources.gitops.files.settings import GitopsSettings
-from kubefolio.sources.gitops.files.timeline import Timeline, read_timeline
+from kubefolio.sources.gitops.files.timeline import CommitTimeline, read_timeline
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.files import cache_folder
 
@@ -55,10 +55,10 @@ def offer_track_record(files: dict[str, str], url: str, owner: str, *, asks: boo
 
 def _explain_absence(reason: str) -> None:
     text = f"Left the track record out, because {reason}\nTo add it, put this line on a page: {_BLOCK.strip()}"
-    show([Finding("skipped", text)], err=True)
+    show([ResultLine("skipped", text)], err=True)
 
 
-def _read(source: GitopsSettings, owner: str) -> Timeline | None:
+def _read(source: GitopsSettings, owner: str) -> CommitTimeline | None:
     """Return a repository's timeline; None if it can't be read, which a build reports."""
     try:
         with checkout.opened(source, cache_folder()) as opened:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.facts.factset import FactSet
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.sources.kubernetes.tunnels import advise_service, ask, list_connectors, record_answers
@@ -19,7 +19,7 @@ class AskedTunnels(NamedTuple):
     """With the rules that they told."""
     urls: tuple[str, ...] = ()
     """For the `tunnels` option."""
-    findings: tuple[Finding, ...] = ()
+    findings: tuple[ResultLine, ...] = ()
 
 
 def ask_tunnels(facts: FactSet, kubernetes: KubernetesSettings | None, *, for_pod: bool = False) -> AskedTunnels:
@@ -34,11 +34,11 @@ def ask_tunnels(facts: FactSet, kubernetes: KubernetesSettings | None, *, for_po
     findings = []
     for connector, _, problem in answers:
         if problem:
-            findings.append(Finding("warning", f"Found the tunnel {connector}, but can't read its rules: {problem}"))
+            findings.append(ResultLine("warning", f"Found the tunnel {connector}, but can't read its rules: {problem}"))
             continue
         urls.append(connector.urls[0])
-        findings.append(Finding("ok", f"Read the rules of the tunnel {connector}, through the API server"))
+        findings.append(ResultLine("ok", f"Read the rules of the tunnel {connector}, through the API server"))
         if for_pod and not connector.services:
             text = f"Your site's pods need a Service to ask {connector}. Add this one to Git:"
-            findings.append(Finding("warning", f"{text}\n{advise_service(connector)}"))
+            findings.append(ResultLine("warning", f"{text}\n{advise_service(connector)}"))
     return AskedTunnels(replace(facts, **record_answers(facts, answers)), tuple(urls), tuple(findings))

@@ -14,7 +14,7 @@ INDENT = "    "
 
 
 @frozen
-class Finding:
+class ResultLine:
     """A line in a command's result."""
 
     level: Level
@@ -29,7 +29,7 @@ class Finding:
     """Next commands, one per line, each with an optional `  # ` comment."""
 
     @classmethod
-    def of(cls, problem: Problem, level: Level, area: str = "") -> Finding:
+    def of(cls, problem: Problem, level: Level, area: str = "") -> ResultLine:
         """Return the line that shows a problem. Reports get its file if it has a line there."""
         if problem.line:
             return cls(level, plain_lines(problem.sentences), area, problem.file, problem.line)

@@ -11,21 +11,21 @@ from pathlib import Path
 from urllib.parse import quote
 from xml.etree import ElementTree as ET  # only writes XML
 
-from kubefolio.cli.terminal.finding import Finding
+from kubefolio.cli.terminal.finding import ResultLine
 
 _NOT_XML = re.compile("[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 _LEVELS = {"error": ("fail", "error"), "warning": ("fail", "warning"), "unverified": ("open", "none")}
 """Level of a finding → SARIF's kind and level; others are left out."""
 
 
-def format_json(findings: Sequence[Finding], code: int) -> str:
+def format_json(findings: Sequence[ResultLine], code: int) -> str:
     """Return the findings and the exit code as JSON; fields that don't apply are null."""
     keys = ("level", "area", "text", "file", "line", "next")
     told = [{key: getattr(finding, key) or None for key in keys} for finding in findings]
     return json.dumps({"schema": 1, "exit_code": code, "findings": told}, indent=2, ensure_ascii=False)
 
 
-def format_junit(findings: Sequence[Finding], _code: int) -> str:
+def format_junit(findings: Sequence[ResultLine], _code: int) -> str:
     """Return a JUnit test for each finding; unverified ones are skipped, not failed."""
     failures = sum(finding.level == "error" for finding in findings)
     skipped = sum(finding.level in ("unverified", "skipped") for finding in findings)
@@ -47,7 +47,7 @@ def format_junit(findings: Sequence[Finding], _code: int) -> str:
     return f'<?xml version="1.0" encoding="UTF-8"?>\n{ET.tostring(root, encoding="unicode")}'
 
 
-def format_sarif(findings: Sequence[Finding], _code: int) -> str:
+def format_sarif(findings: Sequence[ResultLine], _code: int) -> str:
     """Return a SARIF result for each finding with a file, with paths from the root of the repository."""
     here = Path.cwd()
     root = next((ancestor for ancestor in (here, *here.parents) if (ancestor / ".git").exists()), here)

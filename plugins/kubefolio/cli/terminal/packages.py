@@ -15,7 +15,7 @@ import click
 from kubefolio.cli.deploy.writers.missing_packages import find_missing
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.installation import is_temporary, name_remedy
-from kubefolio.cli.terminal.output import Finding, working
+from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.config.mkdocs_yml import locate_config, read_config
 from kubefolio.support.terminal import plain
 
@@ -33,7 +33,7 @@ def describe_missing(missing: Mapping[str, list[str]], command: str) -> str:
     return f"{_summarise(missing)}\nType: {shlex.join(name_remedy(_list_packages(missing), command))}"
 
 
-def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bool) -> list[Finding]:
+def offer_packages(findings: list[ResultLine], engine: str, enter: str, *, asks: bool) -> list[ResultLine]:
     """Install what the site in this folder lacks, if the owner agrees; else make that the findings' first step."""
     missing = find_missing_here(engine)
     if not missing:
@@ -47,11 +47,11 @@ def offer_packages(findings: list[Finding], engine: str, enter: str, *, asks: bo
             with working("Installing"):
                 process = subprocess.run(remedy, capture_output=True, encoding="utf-8", errors="replace", check=False)  # noqa: S603  # as shown
             if process.returncode == 0:
-                return [*findings, Finding("ok", f"Installed {', '.join(missing)}")]
+                return [*findings, ResultLine("ok", f"Installed {', '.join(missing)}")]
             text += f" Installing it failed:\n{process.stderr.strip()}"
     later = [finding.next for finding in findings if finding.next]
     steps = [enter + shlex.join(remedy)] if is_temporary() else [shlex.join(remedy), *later]
-    return [*(replace(finding, next="") for finding in findings), Finding("warning", text, next="\n".join(steps))]
+    return [*(replace(finding, next="") for finding in findings), ResultLine("warning", text, next="\n".join(steps))]
 
 
 def _summarise(missing: Mapping[str, list[str]]) -> str:

@@ -24,7 +24,7 @@ from kubefolio.privacy.track_record import sum_decisions
 from kubefolio.sources.gitops.files.checkout import has_uncommitted_manifests
 from kubefolio.sources.gitops.files.git import NOT_THERE, cache_name
 from kubefolio.sources.gitops.files.settings import GitopsSettings
-from kubefolio.sources.gitops.files.timeline import Timeline
+from kubefolio.sources.gitops.files.timeline import CommitTimeline
 from kubefolio.support.cache import read_cached, write_cached
 from kubefolio.support.errors import SourceError
 from kubefolio.support.files import cache_folder
@@ -55,7 +55,7 @@ class Sampler:
         self,
         settings: Settings,
         source: GitopsSettings,
-        timeline: Timeline,
+        timeline: CommitTimeline,
         recorded: Mapping[date, Sample],
         report: ReportProblems,
     ) -> None:

@@ -28,8 +28,8 @@ from kubefolio.model.track_record import find_track_record
 from kubefolio.model.verdict import Shown
 from kubefolio.model.version import SUITES
 from kubefolio.model.zones import has_only_git
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import Proof, try_statements
 
 GAP_MIN = 60
@@ -41,25 +41,25 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
     if facts.observed_at is None:
         return None
     past = History((last,) if last else ())
-    world = World(facts, Site(catalogue=catalogue, past=past), taken=measure_all(facts, catalogue, past))
-    measured = _list_measurements(world)
+    page_data = PageData(facts, PageOptions(catalogue=catalogue, past=past), taken=measure_all(facts, catalogue, past))
+    measured = _list_measurements(page_data)
     rounded = {name: _round(measurement) for name, measurement in measured.items()}
     measures: Values = {name: value for name, value in rounded.items() if value is not None}
     record = find_track_record(facts)
-    versions, owners = _list_versions(world, last)
+    versions, owners = _list_versions(page_data, last)
     state = State(
         facts.observed_at.replace(microsecond=0),
         cluster_of(facts),
-        applications=_list_applications(world, last),
+        applications=_list_applications(page_data, last),
         versions=versions,
         owners=owners,
-        regrouped=_list_regrouped(world),
+        regrouped=_list_regrouped(page_data),
         measures=measures,
         ranges=record_ranges(measured, measures, facts.observed_at, last),
-        checks=_list_checks(world),
-        down=_list_downtime(world, catalogue),
+        checks=_list_checks(page_data),
+        down=_list_downtime(page_data, catalogue),
         uptime=record_all_uptime(facts.queries, last),
-        backups=_list_backups(world, last) or None,
+        backups=_list_backups(page_data, last) or None,
         deployments=_list_deployments(facts, last),
         traffic=record_traffic(facts.queries, last),
         track_record=record_samples(record.past) if record and record.past else None,
@@ -106,12 +106,12 @@ def _list_deployments(facts: FactSet, last: State | None) -> Values | None:
     return record_deployments(facts, applications, last.deployments if last else None) or None
 
 
-def _list_applications(world: World, last: State | None) -> Values | None:
-    if isinstance(world.applications, Missing):
+def _list_applications(page_data: PageData, last: State | None) -> Values | None:
+    if isinstance(page_data.applications, Missing):
         return None
     earlier = last.applications if last and last.applications else {}
     states: Values = {}
-    for application, suffix in list_copies(world.application_pages):
+    for application, suffix in list_copies(page_data.application_pages):
         name = f"{application.name}{suffix}"
         would_recover = str(earlier.get(name)).startswith(("Degraded", "Unknown"))
         health = "Unknown" if would_recover and may_have_dead_end(application) else application.health
@@ -119,12 +119,14 @@ def _list_applications(world: World, last: State | None) -> Values | None:
     return states
 
 
-def _list_regrouped(world: World) -> Values | None:
-    if isinstance(world.applications, Missing):
+def _list_regrouped(page_data: PageData) -> Values | None:
+    if isinstance(page_data.applications, Missing):
         return None
-    corrections = {correction.name or correction.application[1]: correction for correction in world.facts.corrections}
+    corrections = {
+        correction.name or correction.application[1]: correction for correction in page_data.facts.corrections
+    }
     pairs: Values = {}
-    for application in world.application_pages:
+    for application in page_data.application_pages:
         for unit in application.joined:
             if unit.has_page and unit.name != application.name:
                 pairs[f"{application.name} ({unit.name})"] = "found"
@@ -139,40 +141,42 @@ def _list_regrouped(world: World) -> Values | None:
     return pairs
 
 
-def _list_measurements(world: World) -> dict[str, Measurement]:
-    measured = dict(world.measured)
-    for measurement in filter(None, map(world.measured.get, world.site.catalogue.mentioned)):
+def _list_measurements(page_data: PageData) -> dict[str, Measurement]:
+    measured = dict(page_data.measured)
+    for measurement in filter(None, map(page_data.measured.get, page_data.site.catalogue.mentioned)):
         if measurement.measure.unit != "text":  # `versions` has them
             measured[measurement.measure.id] = measurement
     return measured
 
 
-def _list_backups(world: World, last: State | None) -> Values:
+def _list_backups(page_data: PageData, last: State | None) -> Values:
     """Return the record of backups. Only an application whose backups the owner shows gets one of its own."""
-    catalogue = world.site.catalogue
+    catalogue = page_data.site.catalogue
     names = [name for name in map(parse_measure_name, catalogue.mentioned) if name.id.startswith("backups.")]
-    shown = [application for name in names for application in world.by_name.get(catalogue.refer(name.application), ())]
-    return record_recovery(world.facts, last.backups if last else None, shown)
+    shown = [
+        application for name in names for application in page_data.by_name.get(catalogue.refer(name.application), ())
+    ]
+    return record_recovery(page_data.facts, last.backups if last else None, shown)
 
 
-def _list_checks(world: World) -> Values:
+def _list_checks(page_data: PageData) -> Values:
     checks: Values = {}
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         return checks
-    for statement, proof in try_statements(world):
+    for statement, proof in try_statements(page_data):
         if isinstance(proof, Proof) and proof.state not in ("absent", "unknown"):
             checks[statement.id] = proof.state
     return checks
 
 
-def _list_downtime(world: World, catalogue: Catalogue) -> Values:
+def _list_downtime(page_data: PageData, catalogue: Catalogue) -> Values:
     """Return the minutes of downtime of each day that's known, by the objective with the most."""
     minutes: Values = {}
     doubtful = set()
     for objective in catalogue.objectives:
-        if world.measured[objective.measures[0].id].is_incomplete:
+        if page_data.measured[objective.measures[0].id].is_incomplete:
             continue
-        for day in world.days_of(objective):
+        for day in page_data.days_of(objective):
             was_watched = day.share is not None and day.gap_min <= GAP_MIN
             date = day.date.isoformat()
             if day.is_doubtful:
@@ -182,21 +186,21 @@ def _list_downtime(world: World, catalogue: Catalogue) -> Values:
     return {date: down for date, down in minutes.items() if down or date not in doubtful}
 
 
-def _list_versions(world: World, last: State | None) -> tuple[Values | None, Values | None]:
+def _list_versions(page_data: PageData, last: State | None) -> tuple[Values | None, Values | None]:
     """Return the versions by the names of their software, and the applications that each of those names is about.
 
     The history needs these owners to drop the upgrades of an application that's hidden later.
     """
-    if isinstance(world.applications, Missing):
+    if isinstance(page_data.applications, Missing):
         return None, None
     versions: Values = {}
     owners: Values = {}
-    for server in seen(world.facts.version):
+    for server in seen(page_data.facts.version):
         versions["Kubernetes"] = str(server.git_version)
-    versions |= {software.name: software.version for software in world.stack if software.layer == SYSTEM}
+    versions |= {software.name: software.version for software in page_data.stack if software.layer == SYSTEM}
 
     # An application has a copy for each environment, with a suffix such as ` (prod)`.
-    copies = list(list_copies(world.application_pages))
+    copies = list(list_copies(page_data.application_pages))
     users = defaultdict[str, list[str]](list)
     for application, suffix in copies:
         users[f"{_name_software(application)}{suffix}"].append(f"{application.name}{suffix}")

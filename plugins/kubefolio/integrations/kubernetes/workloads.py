@@ -11,7 +11,7 @@ from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.details import PodDetails
 from kubefolio.facts.proxies import Cloudflared, Traefik
-from kubefolio.facts.workloads import TEMPLATE_OWNERS, Change, Container, PodSpec, Stop, Tracking
+from kubefolio.facts.workloads import TEMPLATE_OWNERS, Container, ObjectChange, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups
 from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
 from kubefolio.integrations.kubernetes import progress, scheduling
@@ -367,10 +367,10 @@ class ManagerWire(Wire):
     time: datetime | None = None
 
 
-def last_change(managers: list[ManagerWire] | None) -> Change | None:
+def last_change(managers: list[ManagerWire] | None) -> ObjectChange | None:
     """Return who last changed an object, apart from its status and its number of pods."""
     changes = [
-        Change(Text(entry.manager), entry.time)
+        ObjectChange(Text(entry.manager), entry.time)
         for entry in managers or ()
         if entry.time and not entry.subresource and entry.manager != CONTROLLERS
     ]

@@ -7,7 +7,7 @@ import msgspec
 
 from kubefolio.facts.details import ConfigUse
 from kubefolio.facts.network import Backend
-from kubefolio.facts.routing import PathMatch, Target
+from kubefolio.facts.routing import PathMatch, RoutedTo
 from kubefolio.integrations.shared.common import ConditionWire
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant
 from kubefolio.support.language import mark
@@ -63,7 +63,7 @@ def find_idle(namespace: str | None, references: Sequence[TargetWire]) -> tuple[
     return tuple(backend for backend in backends(namespace, [*references]) if used and backend not in used)
 
 
-def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[Target, ...]:
+def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tuple[RoutedTo, ...]:
     """Return the ports of Services among references."""
     references = list(references)
     has_weight = any(reference.weight != 0 for reference in references)
@@ -72,7 +72,7 @@ def read_targets(namespace: str | None, references: Iterable[TargetWire]) -> tup
         if reference.kind == "Service" and "@" not in reference.name:
             backend = Backend(Text(reference.namespace or namespace or ""), Text(reference.name))
             is_idle = has_weight and reference.weight == 0
-            targets.append(Target(backend, Text(str(reference.port or "")), is_idle=is_idle))
+            targets.append(RoutedTo(backend, Text(str(reference.port or "")), is_idle=is_idle))
     return tuple(dict.fromkeys(targets))
 
 

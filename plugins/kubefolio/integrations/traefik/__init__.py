@@ -16,7 +16,7 @@ from kubefolio.facts.details import ConfigUse
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
-from kubefolio.facts.routing import Branch, RoutePath, RouteRule, Target
+from kubefolio.facts.routing import Branch, RoutedTo, RoutePath, RouteRule
 from kubefolio.facts.values import string
 from kubefolio.integrations import external_dns
 from kubefolio.integrations.shared.addresses import classify_clients
@@ -125,7 +125,7 @@ def _split_by_match(rule: RouteRule, wire: _RuleWire) -> Iterator[RouteRule]:
         yield replace(rule, hosts=_read_hosts([wire]), is_understood=False)
         return
     with_port = {target.backend for target in rule.targets}
-    targets = (*rule.targets, *(Target(backend) for backend in rule.backends if backend not in with_port))
+    targets = (*rule.targets, *(RoutedTo(backend) for backend in rule.backends if backend not in with_port))
     hosts_by_rule = defaultdict[RouteRule, list[Text]](list)
     for requests in match.alternatives:
         refusing = (*match.invalid_in, requests.void_in)

@@ -15,7 +15,7 @@ from kubefolio.model.verdict import Shown
 from kubefolio.support.frozen import frozen
 
 
-class Gap(NamedTuple):
+class BackupGap(NamedTuple):
     """A time without a backup. A backup that's no longer listed may have interrupted it."""
 
     ended_at: datetime
@@ -24,7 +24,7 @@ class Gap(NamedTuple):
 
 
 @frozen
-class Timeline:
+class BackupTimeline:
     """The known backups of a volume."""
 
     times: tuple[datetime, ...]
@@ -40,12 +40,12 @@ class Timeline:
     partial_times: tuple[datetime, ...] = ()
     """When a run that partly failed did copy it."""
 
-    def list_gaps(self, after: datetime, saved_then: datetime) -> Iterator[Gap]:
+    def list_gaps(self, after: datetime, saved_then: datetime) -> Iterator[BackupGap]:
         """Yield the gaps that ended after a moment at which everything until `saved_then` had a backup."""
         for start, end in pairwise((self.created_at or saved_then, *self.times)):
             if end > after:
                 least = end - max(start, saved_then, self.complete_since)
-                yield Gap(end, max(least, timedelta()), end - max(start, saved_then))
+                yield BackupGap(end, max(least, timedelta()), end - max(start, saved_then))
 
 
 @once
@@ -58,14 +58,14 @@ def _index_copies(facts: FactSet) -> dict[ClaimKey, list[BackupCopy]]:
     return copies
 
 
-def find_timeline(facts: FactSet, claim: VolumeClaim) -> Timeline | None:
+def find_timeline(facts: FactSet, claim: VolumeClaim) -> BackupTimeline | None:
     """Return the backups of a PVC; None if it may have some that can't be seen."""
     backups = find_backups(facts)
     latest = backups.copies_of(claim)
     created_at = claim.created_at
     if not latest:
         is_known = isinstance(backups.judge(claim), Shown)
-        return Timeline((), created_at, created_at, created_at) if is_known and created_at else None
+        return BackupTimeline((), created_at, created_at, created_at) if is_known and created_at else None
 
     copies = _index_copies(facts).get((claim.namespace, claim.name), [])
     times = sorted({copy.last for copy in (*copies, *latest)})
@@ -75,7 +75,7 @@ def find_timeline(facts: FactSet, claim: VolumeClaim) -> Timeline | None:
         start = min(archived)
         earlier = [time for time in times if time < start]
         known_since = min(times[0], start)
-        return Timeline(
+        return BackupTimeline(
             (*earlier, start),
             saved_until,
             known_since,
@@ -88,4 +88,6 @@ def find_timeline(facts: FactSet, claim: VolumeClaim) -> Timeline | None:
     listed_since = [copy.listed_since for copy in copies if copy.listed_since]
     complete_since = max((copy.listed_since or copy.last for copy in copies), default=times[-1])
     known_since = max(listed_since, default=times[0])
-    return Timeline(tuple(times), saved_until, known_since, complete_since, created_at, partial_times=partial_times)
+    return BackupTimeline(
+        tuple(times), saved_until, known_since, complete_since, created_at, partial_times=partial_times
+    )

@@ -19,7 +19,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.failure import remedies
 from kubefolio.model.failure.fates import PodOutcomes, find_pod_outcomes, group_nodes, index_cluster
 from kubefolio.model.failure.losses import Loss, find_losses, find_needs, find_operators, forecast_failures
-from kubefolio.model.failure.needs import Needs, Provider
+from kubefolio.model.failure.needs import Needs, SharedProvider
 from kubefolio.model.failure.remedies import FOR_LACK_OF_ROOM, Applied
 from kubefolio.model.failure.replicas import DOWN, group_replicas
 from kubefolio.model.failure.volumes import find_claims, locate_replicas
@@ -115,7 +115,7 @@ def _limit_steps(facts: FactSet) -> int:
     return min(max(_PODS_IN_ALL // len(facts.pods.known), _MIN_STEPS), _MAX_STEPS)
 
 
-def _try_changes(before: Prospect, operators: Provider, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
+def _try_changes(before: Prospect, operators: SharedProvider, limit: int) -> Iterator[tuple[Remedy, Prospect]]:
     """Yield each simulated change that lessens the harm of node failures or removes a cause, with its result."""
     proposals = sorted(_propose(before), key=lambda proposal: -proposal[0])
     changes = (make() for _, make in proposals[: limit + _MAX_STEPS])

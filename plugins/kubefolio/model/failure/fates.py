@@ -52,7 +52,7 @@ def is_of_operator(pod: Pod) -> bool:
 
 
 def is_of_database(facts: FactSet, pod: Pod) -> bool:
-    """Return whether a pod is managed by CloudNativePG. Other operators have a kind `Cluster`, too."""
+    """Return whether a pod is managed by CloudNativePG. Other operators have a kind `IndexedCluster`, too."""
     if pod.owner is None or pod.owner.kind != "Cluster":
         return False
     return (pod.namespace, pod.owner.name) in _index_databases(facts)
@@ -98,9 +98,9 @@ def find_pod_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
 
 
 @once
-def index_cluster(facts: FactSet) -> "Cluster":
+def index_cluster(facts: FactSet) -> "IndexedCluster":
     """Return the cluster indexed for simulating failures. It needs unredacted facts."""
-    return Cluster(facts)
+    return IndexedCluster(facts)
 
 
 def _recall_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
@@ -142,7 +142,7 @@ def record_fates(facts: FactSet) -> FactSet:
     return replace(facts, pods=Reading(pods, facts.pods.origin))
 
 
-class Cluster:
+class IndexedCluster:
     """A cluster as it is now, indexed so that a failure only costs as much as the pods that it takes down."""
 
     def __init__(self, facts: FactSet) -> None:

@@ -26,7 +26,7 @@ from kubefolio.model.failure.fates import (
     is_of_operator,
     rank,
 )
-from kubefolio.model.failure.needs import ApplicationBits, Needed, Needs, Provider
+from kubefolio.model.failure.needs import ApplicationBits, Needed, Needs, SharedProvider
 from kubefolio.model.failure.nodes import unite
 from kubefolio.model.failure.replicas import DOWN, ONE_ON_EACH_NODE, Replicas, group_replicas
 from kubefolio.model.failure.scheduler import MOVES
@@ -72,7 +72,7 @@ class Loss:
     """The applications whose storage may stop in this failure, on whichever node they run."""
     workloads: dict[Key, Fate] = field(default_factory=dict)
     """The outcome for each workload that this failure may take down, whether or not it belongs to an application."""
-    providers: dict[Provider, Outcome] = field(default_factory=dict)
+    providers: dict[SharedProvider, Outcome] = field(default_factory=dict)
     """The DNS servers, tunnels, gateways and databases that this failure interrupts, with the outcome for each."""
     positions: Mapping[Application, int] = field(default_factory=dict)
     """The bit that stands for each application in the bit sets `affected` and `doubtful`."""
@@ -94,7 +94,7 @@ class Loss:
 
     def judge_needed(self, needed: Needed) -> Outcome:
         """Return what this failure does to a dependency: an application, DNS, a tunnel, a gateway or a database."""
-        return self.providers.get(needed, "runs") if isinstance(needed, Provider) else self.judge(needed)
+        return self.providers.get(needed, "runs") if isinstance(needed, SharedProvider) else self.judge(needed)
 
     def _judge_needs(self, application: Application) -> Outcome | None:
         bit = 1 << self.positions[application] if application in self.positions else 0
@@ -156,10 +156,10 @@ _OPERATORS = Recogniser("database-operator", _list_database_operators)
 RECOGNISERS = (_OPERATORS,)
 
 
-def find_operators(facts: FactSet) -> Provider:
+def find_operators(facts: FactSet) -> SharedProvider:
     """Return the running CloudNativePG operators, which can promote a database's replica."""
     running = _OPERATORS.find(facts).intersection(find_needs(facts).owners)
-    return Provider("database", tuple(sorted(running)))
+    return SharedProvider("database", tuple(sorted(running)))
 
 
 @once
@@ -180,7 +180,11 @@ def forecast_failures(facts: FactSet) -> Forecast:
 
 
 def find_losses(
-    facts: FactSet, needs: Needs, operators: Provider, failures: Mapping[str, Sequence[Node]], outcomes: PodOutcomes
+    facts: FactSet,
+    needs: Needs,
+    operators: SharedProvider,
+    failures: Mapping[str, Sequence[Node]],
+    outcomes: PodOutcomes,
 ) -> Mapping[str, Loss]:
     """Return what the failure of each group of nodes does to applications, given what it does to pods."""
     if not failures:
@@ -215,7 +219,7 @@ def _follow_needs(loss: Loss, needs: Needs, at_risk: ApplicationBits) -> None:
     loss.doubtful = (at_risk | _gather_with_users(needs, by_outcome["unknown"])) & ~broken
 
 
-def _judge_provider(provider: Provider, loss: Loss) -> Outcome:
+def _judge_provider(provider: SharedProvider, loss: Loss) -> Outcome:
     if provider.kind == "address" and loss.stops_control_plane is not False:
         return "down" if loss.stops_control_plane and provider.is_certain else "unknown"
     outcomes = {judge_fate(loss.workloads[key]) if key in loss.workloads else "runs" for key in provider.workloads}
@@ -343,7 +347,7 @@ class _Losses:
                     users.add(application)
         return frozenset(users)
 
-    def add_failovers(self, operators: Provider) -> None:
+    def add_failovers(self, operators: SharedProvider) -> None:
         """Record the workloads that need an operator to fail over. Only CloudNativePG is known to do that."""
         for loss, key, pod in self._failovers:
             outcome = _judge_provider(operators, loss)

@@ -27,7 +27,7 @@ ApplicationBits = int
 
 
 @frozen
-class Provider:
+class SharedProvider:
     """The workloads behind a shared dependency: cluster DNS, a tunnel, a gateway or a database."""
 
     kind: Literal["dns", "tunnel", "gateway", "database", "address"]
@@ -38,7 +38,7 @@ class Provider:
     """False if the applications may not really depend on this provider."""
 
 
-Needed = Application | Provider
+Needed = Application | SharedProvider
 
 
 class Needs:
@@ -57,7 +57,7 @@ class Needs:
             self.direct[application] = list(providers.list_needed(application, dependencies.uses(application)))
             for needed in self.direct[application]:
                 users.setdefault(needed, []).append(application)
-        self.providers = [needed for needed in users if isinstance(needed, Provider)]
+        self.providers = [needed for needed in users if isinstance(needed, SharedProvider)]
         self.users: dict[Needed, ApplicationBits] = {}
         """For each dependency, a bit set of the applications that need it, directly or indirectly."""
         for circle in list_components(users):
@@ -90,7 +90,7 @@ class _Providers:
         kube_dns = ("Service", name_of_system_namespace(facts), "kube-dns")
         resolvers = [key for key in self._behind.get(kube_dns, ()) if key in replicas]
         resolvers = resolvers or [key for key in replicas if key in _RESOLVERS.find(facts)]
-        self._dns = Provider("dns", tuple(resolvers))
+        self._dns = SharedProvider("dns", tuple(resolvers))
         tunnels = _TUNNELS.find(facts)
         self._tunnels = tuple(key for key in replicas if key in tunnels)
         self._leased = {
@@ -117,37 +117,37 @@ class _Providers:
             if not isinstance(edge.used, Resource):
                 yield edge.used
             elif (key := ("Cluster", edge.used.namespace, edge.used.name)) in self._replicas:
-                yield Provider("database", (key,))
+                yield SharedProvider("database", (key,))
 
-    def _find_tunnel(self, way: Way) -> Provider | None:
+    def _find_tunnel(self, way: Way) -> SharedProvider | None:
         """Return the tunnel workloads that a network path may depend on; all of them if the path doesn't name one."""
         may_be_tunnelled = way.zone != "network" and (way.through or way.is_stated)
         if not may_be_tunnelled or not self._tunnels:
             return None
         if way.hops and is_tunnel_hop(way.hops[0]):
-            return Provider("tunnel", self._find_connectors(way.hops[0]))
+            return SharedProvider("tunnel", self._find_connectors(way.hops[0]))
         if way.is_stated:  # a port may as well be forwarded by a router
-            return Provider("tunnel", self._tunnels, is_certain=way.through not in ("service", "nodes"))
+            return SharedProvider("tunnel", self._tunnels, is_certain=way.through not in ("service", "nodes"))
         has_own_address = way.through in ("nodes", "tailnet") or any(hop.kind == "Service" for hop in way.hops)
         if way.zone == "internet" and has_own_address:
             return None
-        return Provider("tunnel", self._tunnels, is_certain=False)
+        return SharedProvider("tunnel", self._tunnels, is_certain=False)
 
-    def _find_address(self, way: Way) -> Provider | None:
+    def _find_address(self, way: Way) -> SharedProvider | None:
         """Return the announced address at which a network path begins, unless a tunnel is known to bypass it."""
         first = (way.hops[0].kind, way.hops[0].namespace, way.hops[0].name) if way.hops else None
         if first not in self._leased or way.through in ("nodes", "tailnet"):
             return None
-        return Provider("address", (), is_certain=self._leased[first] and not self._find_tunnel(way))
+        return SharedProvider("address", (), is_certain=self._leased[first] and not self._find_tunnel(way))
 
     def _find_connectors(self, hop: Hop) -> tuple[Key, ...]:
         beside = [key for key in self._tunnels if key[1] == hop.namespace]
         named = [key for key in beside if key[2] == hop.name]
         return tuple(named or beside or self._tunnels)
 
-    def _find_gateway(self, way: Way) -> Provider | None:
+    def _find_gateway(self, way: Way) -> SharedProvider | None:
         for hop in way.hops:
             key = (hop.kind, hop.namespace, hop.name)
             if proxies := [proxy for proxy in self._behind.get(key, [key]) if proxy in self._replicas]:
-                return Provider("gateway", tuple(proxies))
+                return SharedProvider("gateway", tuple(proxies))
         return None

@@ -15,7 +15,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.scheduling import recorded
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations import longhorn_placement
-from kubefolio.model.failure.fates import Cluster, index_cluster, is_of_database
+from kubefolio.model.failure.fates import IndexedCluster, index_cluster, is_of_database
 from kubefolio.model.failure.nodes import CORDON, NodeSet, list_positions
 from kubefolio.model.failure.replicas import Replicas, group_replicas
 from kubefolio.model.failure.scheduler import Rescheduling, Scheduler, is_modelled
@@ -193,7 +193,7 @@ def add_room(facts: FactSet, lost: Node, stranded: Sequence[Pod]) -> Applied | N
         return None
 
     def count_stranded(gibibytes: int, cores: int) -> int:
-        fates = Cluster(_enlarge(facts, node, gibibytes, cores)).fail_each({lost.name: [lost]}).fates
+        fates = IndexedCluster(_enlarge(facts, node, gibibytes, cores)).fail_each({lost.name: [lost]}).fates
         return sum(fates[pod.namespace, pod.name].reason in FOR_LACK_OF_ROOM for pod in stranded)
 
     rivals = scheduler.pods_by_node[lost.name] + scheduler.pods_by_node[""]

@@ -14,7 +14,7 @@ from kubefolio.model.failure.nodes import NodeIndex, NodeSet, PodKey, Room, coun
 from kubefolio.model.failure.packing import Packing
 from kubefolio.model.failure.preemption import Preemption, priority_of
 from kubefolio.model.failure.spread import Skews
-from kubefolio.model.failure.volumes import UNKNOWN_MOUNT, Mount, index_mounts
+from kubefolio.model.failure.volumes import UNKNOWN_MOUNT, MountLimit, index_mounts
 
 MOVES = Fate("moves")
 _MAX_VICTIMS = 500
@@ -40,7 +40,7 @@ class Scheduler:
         """Namespaces that may have a disruption budget."""
         self._mounts = index_mounts(facts)
 
-    def list_mounts(self, pod: Pod) -> list[Mount]:
+    def list_mounts(self, pod: Pod) -> list[MountLimit]:
         """Return, for each PVC of a pod, where it can be mounted and what keeps it from moving."""
         return [self._mounts.get((pod.namespace, claim), UNKNOWN_MOUNT) for claim in pod.claims]
 

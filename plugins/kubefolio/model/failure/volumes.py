@@ -34,7 +34,7 @@ ClaimKey = tuple[str, str]
 
 
 @dataclass(frozen=True, slots=True)
-class Mount:
+class MountLimit:
     """How a PVC restricts a pod that has to move: the nodes that can mount it, and what may block the move."""
 
     node_terms: NodeTerms
@@ -43,19 +43,19 @@ class Mount:
     """Owner kinds, like StatefulSet, whose pods the storage system deletes from a lost node; None if not known."""
 
 
-UNKNOWN_MOUNT = Mount((), "storage")
+UNKNOWN_MOUNT = MountLimit((), "storage")
 
 
-def index_mounts(facts: FactSet) -> Mapping[ClaimKey, Mount]:
+def index_mounts(facts: FactSet) -> Mapping[ClaimKey, MountLimit]:
     """Return, for each bound PVC, where it can be mounted and what keeps its pods from moving."""
     releases: dict[str, frozenset[str] | None] = {}
     for integration in INTEGRATIONS:
         releases |= {release.driver: release.owner_kinds for release in integration.list_volume_releases(facts)}
-    mounts: dict[ClaimKey, Mount] = {}
+    mounts: dict[ClaimKey, MountLimit] = {}
     for claim, volume in _list_bound(facts):
         node_terms = recorded(volume.rules).node_terms
         released_for = releases.get(volume.driver, frozenset())
-        mounts[claim.namespace, claim.name] = Mount(node_terms, _find_obstacle(claim, volume), released_for)
+        mounts[claim.namespace, claim.name] = MountLimit(node_terms, _find_obstacle(claim, volume), released_for)
     return mounts
 
 

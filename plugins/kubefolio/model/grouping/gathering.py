@@ -39,7 +39,7 @@ from kubefolio.model.selection import index_pods, index_selected, index_selected
 from kubefolio.model.status.health import is_missing_workload
 from kubefolio.model.system_namespaces import is_of_platform
 
-__all__ = ["ADDONS", "VERSION", "Outline", "find_drafts", "gather", "outline"]
+__all__ = ["ADDONS", "VERSION", "GroupingOutline", "find_drafts", "gather", "outline"]
 
 ADDONS = frozenset({"aws-vpc-cni"})
 """Add-ons with the labels of a Helm release that doesn't exist."""
@@ -74,7 +74,7 @@ def _has_lost_workload(draft: Draft, facts: FactSet) -> bool:
     return any(is_missing_workload(child, facts) for child in unit.objects)
 
 
-class Outline(NamedTuple):
+class GroupingOutline(NamedTuple):
     """The applications of a cluster without their objects, and the decisions that grouped workloads into them."""
 
     drafts: Sequence[Draft]
@@ -82,10 +82,10 @@ class Outline(NamedTuple):
 
 
 @once
-def outline(facts: FactSet) -> Outline:
+def outline(facts: FactSet) -> GroupingOutline:
     """Return the cluster's applications and grouping decisions, to be recorded before names get aliases."""
     grouping = _start(facts, index_declared(facts))
-    return Outline(grouping.list_drafts(), tuple(sorted(grouping.record.used, key=lambda group: group.members)))
+    return GroupingOutline(grouping.list_drafts(), tuple(sorted(grouping.record.used, key=lambda group: group.members)))
 
 
 def find_drafts(facts: FactSet, kind: NamedKind) -> dict[tuple[str, str], Draft | None]:

@@ -12,7 +12,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.gaps import NEWER_KINDS, NOT_IN_DUMP, find_gap, pick
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Route, Service
-from kubefolio.facts.routing import RouteRule, Target
+from kubefolio.facts.routing import RoutedTo, RouteRule
 from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.backends import NO_PORT, NO_SERVICE, index_pod_selectors, index_services, lacks_port
 from kubefolio.integrations.shared.entrances import Attachment, Detachment
@@ -94,7 +94,7 @@ def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend
     route = attachment.route
     partly = {backend for backend, end in dead.items() if end.reason == _SOME_PORTS}
 
-    def is_dead(target: Target) -> bool:
+    def is_dead(target: RoutedTo) -> bool:
         if target.backend not in partly:
             return target.backend in dead
         return bool(check_service(facts, target.backend, target.port, route.kind))
@@ -110,7 +110,7 @@ def drop_dead_ends(facts: FactSet, attachment: Attachment, dead: Mapping[Backend
     return replace(rule, backends=tuple(working))
 
 
-def _list_targets(attachment: Attachment) -> list[Target]:
+def _list_targets(attachment: Attachment) -> list[RoutedTo]:
     of_paths = (target for path in attachment.route.paths for target in path.targets)
     return [*attachment.rule.targets, *of_paths]
 

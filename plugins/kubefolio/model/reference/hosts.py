@@ -20,7 +20,7 @@ from kubefolio.facts.reference import (
     Url,
 )
 from kubefolio.facts.repository import UNKNOWN_CLASS
-from kubefolio.facts.routing import RoutePath, RouteRule, ServedRule, Target, TunnelRule
+from kubefolio.facts.routing import RoutedTo, RoutePath, RouteRule, ServedRule, TunnelRule
 from kubefolio.integrations.listeners import IN_MESH
 from kubefolio.integrations.shared.entrances import list_rules
 from kubefolio.model.reach.ports import widest
@@ -57,7 +57,7 @@ class _Entry(NamedTuple):
     kind: str
     place: _Place
     served: Sequence[ServedRule]
-    targets: Sequence[Target]
+    targets: Sequence[RoutedTo]
     is_guess: bool = False
     is_web: bool = True
     """False for a protocol that no browser opens."""
@@ -89,12 +89,12 @@ def _list_of_services(scope: Scope) -> Iterator[_Entry]:
             for rule in rules:  # each has its own path, port and protocol
                 is_path_unknown = rule.has_path and not rule.path  # older snapshots didn't record it
                 place = _build_place(host, RoutePath(rule.path, "pattern" if is_path_unknown else "prefix"))
-                targets = [Target(service, Untrusted(str(rule.port or "")))]
+                targets = [RoutedTo(service, Untrusted(str(rule.port or "")))]
                 is_web = rule.tls is not None  # None is neither HTTP nor HTTPS
                 yield _Entry(subject, "Service", place, served, targets, way.is_guess, is_web)
             if not rules:
                 is_web = can_browse("Service", way) and host not in way.unlinked_hosts
-                yield _Entry(subject, "Service", _Place(host), served, [Target(service)], way.is_guess, is_web)
+                yield _Entry(subject, "Service", _Place(host), served, [RoutedTo(service)], way.is_guess, is_web)
 
 
 def _index_way_owners(scope: Scope) -> dict[Way, tuple[ApplicationId, ...]]:
@@ -116,7 +116,7 @@ def _index_tunnel_rules(facts: FactSet) -> dict[tuple[str, Backend | None], list
 def _list_of_route(scope: Scope, route: Route) -> Iterator[_Entry]:
     """Yield a row for each host and path of a route: first those that a controller serves, then the others."""
     served = defaultdict[_Place, list[ServedRule]](list)
-    targets_by_place = defaultdict[_Place, list[Target]](list)
+    targets_by_place = defaultdict[_Place, list[RoutedTo]](list)
     for place, path, rule in _list_served_places(scope, route):
         served[place].append(rule)
         targets_by_place[place] += path.targets
@@ -132,7 +132,7 @@ def _list_of_route(scope: Scope, route: Route) -> Iterator[_Entry]:
             (route.kind, route.namespace, route.name), services, audience="public" if served[place] else "audit"
         )
         # List each port of a Service once, however many rules name it, and with whatever weights.
-        unweighted = dict.fromkeys(Target(target.backend, target.port) for target in targets)
+        unweighted = dict.fromkeys(RoutedTo(target.backend, target.port) for target in targets)
         yield _Entry(subject, route.kind, place, served[place], list(unweighted), is_guess, is_web)
 
 
@@ -162,7 +162,7 @@ def _assume_rules(route: Route) -> list[ServedRule]:
 
 
 def _list_places(route: Route, rule: RouteRule, hosts: Sequence[str]) -> Iterator[tuple[_Place, RoutePath]]:
-    paths = rule.paths or route.paths or [RoutePath(targets=rule.targets or tuple(map(Target, rule.backends)))]
+    paths = rule.paths or route.paths or [RoutePath(targets=rule.targets or tuple(map(RoutedTo, rule.backends)))]
     for host, path in product(hosts or [rule.pattern_domain], paths):
         yield _build_place(host, path, is_host_pattern=rule.has_host_pattern), path
 

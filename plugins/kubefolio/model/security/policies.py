@@ -32,7 +32,7 @@ _ORDERED = ("calico_policies", "calico_global_policies", "admin_policies", "base
 
 
 @frozen
-class Policy:
+class NetworkRule:
     """A network policy of Kubernetes, or a rule of a Cilium policy."""
 
     namespace: str
@@ -66,9 +66,9 @@ class Policy:
 class Isolation:
     """How network policies isolate a workload in one direction."""
 
-    closed_by: tuple[Policy, ...] = ()
+    closed_by: tuple[NetworkRule, ...] = ()
     """The policies that select the workload and deny traffic by default."""
-    opened_by: tuple[Policy, ...] = ()
+    opened_by: tuple[NetworkRule, ...] = ()
     """The policies that select the workload and allow all traffic."""
     beyond: bool = False
     """Whether the workload uses the host network, where network policies don't apply."""
@@ -106,7 +106,7 @@ def labels_of(workload: Workload) -> Labels:
     }
 
 
-def list_policies(facts: FactSet) -> Iterator[Policy]:
+def list_policies(facts: FactSet) -> Iterator[NetworkRule]:
     """Yield every network policy, and every rule of a Cilium policy."""
     for policy in seen(facts.network_policies):
         yield _policy(policy, policy)
@@ -118,16 +118,16 @@ def list_policies(facts: FactSet) -> Iterator[Policy]:
 
 
 @once
-def index_policies(facts: FactSet) -> SelectorIndex[Policy]:
+def index_policies(facts: FactSet) -> SelectorIndex[NetworkRule]:
     """Return an index that finds the policies that may select a workload, by what `labels_of` returns for it."""
     added = (CILIUM_NAMESPACE_NAME, CILIUM_ACCOUNT, ACCOUNT_KEY)
     policies = list_policies(facts)
     return SelectorIndex((policy.namespace, _keep_known(policy.selector, added), policy) for policy in policies)
 
 
-def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRule) -> Policy:
+def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRule) -> NetworkRule:
     opens = (("Ingress", rule.allows_all_ingress), ("Egress", rule.allows_all_egress))
-    return Policy(
+    return NetworkRule(
         namespace=policy.namespace,
         name=policy.name,
         selector=rule.selector,
@@ -139,7 +139,9 @@ def _policy(policy: NetworkPolicy | CiliumPolicy, rule: NetworkPolicy | CiliumRu
     )
 
 
-def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Workload, direction: Direction) -> Isolation:
+def judge_isolation(
+    facts: FactSet, policies: Iterable[NetworkRule], workload: Workload, direction: Direction
+) -> Isolation:
     """Return how these policies isolate a workload, or raise NotReadError if something unread could change that."""
     if workload.host_network:  # most network plugins apply no policies to such pods
         return Isolation(beyond=True)
@@ -176,7 +178,7 @@ def judge_isolation(facts: FactSet, policies: Iterable[Policy], workload: Worklo
     return isolation
 
 
-def _match_selectors(policies: Iterable[Policy], labels: Labels) -> tuple[list[Policy], list[Policy]]:
+def _match_selectors(policies: Iterable[NetworkRule], labels: Labels) -> tuple[list[NetworkRule], list[NetworkRule]]:
     """Return the policies that select a pod, and those that may, since they ask for a Cilium label we don't know."""
     selecting = []
     maybe_selecting = []
@@ -189,7 +191,7 @@ def _match_selectors(policies: Iterable[Policy], labels: Labels) -> tuple[list[P
     return selecting, maybe_selecting
 
 
-def _check_deny_rules(maybe_selecting: Iterable[Policy], direction: Direction) -> None:
+def _check_deny_rules(maybe_selecting: Iterable[NetworkRule], direction: Direction) -> None:
     """Raise NotReadError if a Cilium deny rule may block a workload that's otherwise open."""
     if any(direction in policy.blocks for policy in maybe_selecting):
         raise NotReadError(UNDECIDED)

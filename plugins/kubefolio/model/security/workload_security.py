@@ -22,7 +22,7 @@ from kubefolio.model.security.mesh import Encryption, Meshes
 from kubefolio.model.security.pod_groups import list_running_pods
 from kubefolio.model.security.policies import (
     Isolation,
-    Policy,
+    NetworkRule,
     index_policies,
     judge_isolation,
     labels_of,
@@ -31,7 +31,7 @@ from kubefolio.model.security.policies import (
 from kubefolio.model.selection import index_template_selectors
 from kubefolio.model.system_namespaces import name_of_default_namespace
 
-__all__ = ["NO_OPERATOR", "Direction", "Encryption", "Isolation", "Policy", "Protection", "list_policies"]
+__all__ = ["NO_OPERATOR", "Direction", "Encryption", "Isolation", "NetworkRule", "Protection", "list_policies"]
 
 NO_OPERATOR = Missing("without the Prometheus operator, scrape targets aren't visible", "undecidable")
 
@@ -133,7 +133,7 @@ class Protection:
         return index_template_selectors(self._facts.services.if_installed)
 
     @cached_property
-    def _policies(self) -> SelectorIndex[Policy]:
+    def _policies(self) -> SelectorIndex[NetworkRule]:
         return index_policies(self._facts)
 
 

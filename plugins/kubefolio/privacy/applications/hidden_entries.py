@@ -8,7 +8,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.applications.belongings import HiddenBelongings, list_applications
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.names import Names, list_key_runs
-from kubefolio.privacy.review import Group
+from kubefolio.privacy.review import NameGroup
 
 
 class HiddenEntries:
@@ -41,7 +41,7 @@ def keep_earlier_entries(decisions: Decisions, earlier: Decisions) -> Decisions:
 
 
 def withhold_entries(
-    decisions: Decisions, groups: Iterable[Group], earlier: Names, now: Names, shown: Collection[FactSet]
+    decisions: Decisions, groups: Iterable[NameGroup], earlier: Names, now: Names, shown: Collection[FactSet]
 ) -> Decisions:
     """Return a review's decisions without the entries that tell of a hidden application, and correct its answers.
 

@@ -15,7 +15,7 @@ from kubefolio.privacy.naming.keys import as_listed, key_of, list_key_runs, name
 from kubefolio.privacy.naming.vocabulary import GENERATED
 from kubefolio.support.frozen import frozen
 
-Place = tuple[str, str]
+NamespaceAndName = tuple[str, str]
 """The namespace and the name of an application."""
 _WILDCARD = re.compile(r"[*?\[]")
 
@@ -97,8 +97,8 @@ def hide_by_other_names(
     entries: Entries,
     written: Iterable[str],
     found: Found,
-    other_names: Iterable[tuple[Place, str]],
-    places: Collection[Place],
+    other_names: Iterable[tuple[NamespaceAndName, str]],
+    places: Collection[NamespaceAndName],
 ) -> Entries:
     """Hide each application that `hide` lists by another name, unless that's an application's or a namespace's."""
     # A namespace that only Git's manifests mention doesn't count, or software that `hide` lists would be shown.
@@ -117,7 +117,7 @@ def hide_by_other_names(
     return replace(_cover(entries, names - staying, hide=True), partly_hidden=staying)
 
 
-def inherit(entries: Entries, lineage: Sequence[Descent], places: Iterable[Place]) -> Entries:
+def inherit(entries: Entries, lineage: Sequence[Descent], places: Iterable[NamespaceAndName]) -> Entries:
     """Keep private what has objects of a private application."""
     heirs = set()
     only_of_hidden = set()
@@ -156,11 +156,13 @@ def _cover(entries: Entries, names: Iterable[str], *, hide: bool) -> Entries:
     return replace(entries, private=entries.private | aliases, hidden=hidden)
 
 
-def _has_hidden_name(entries: Entries, place: Place) -> bool:
+def _has_hidden_name(entries: Entries, place: NamespaceAndName) -> bool:
     return is_hidden(*place) or any(entries.is_hidden(run) for text in place for run in list_key_runs(text))
 
 
-def _list_unhidden(entries: Entries, lineage: Sequence[Descent], places: Iterable[Place]) -> tuple[set[str], set[str]]:
+def _list_unhidden(
+    entries: Entries, lineage: Sequence[Descent], places: Iterable[NamespaceAndName]
+) -> tuple[set[str], set[str]]:
     """Return the names of the applications that have nothing hidden, and all keys that would hide one of them."""
     unhidden = {place for place in places if not _has_hidden_name(entries, place)}
     unhidden.difference_update(place for place, former in lineage if _has_hidden_name(entries, former))

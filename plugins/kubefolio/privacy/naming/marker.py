@@ -12,7 +12,7 @@ from kubefolio.privacy.naming.entries import Entries, list_lasting_objects
 from kubefolio.privacy.naming.keys import KEY, WORD, key_of, list_key_runs, remember_recent, split_key
 from kubefolio.privacy.naming.verdicts import Verdicts
 from kubefolio.privacy.naming.vocabulary import Vocabulary, is_api_group
-from kubefolio.privacy.spans import Span, blank
+from kubefolio.privacy.spans import PrivateSpan, blank
 from kubefolio.support.frozen import frozen
 
 KIND = re.compile(
@@ -47,19 +47,19 @@ class Marker:
         """Return the alias that stands for a whole name, and record it in the owner's table."""
         return self.aliases.alias(key_of(name), "hidden" if self.entries.is_hidden(name) else "name")
 
-    def mark_prose(self, text: str, marked: Sequence[Span] = ()) -> list[Span]:
+    def mark_prose(self, text: str, marked: Sequence[PrivateSpan] = ()) -> list[PrivateSpan]:
         """Return what's `marked`, and the private names in a text whose other words are public."""
         if not (self.verdicts.refused or self.entries.private):
             return list(marked)
         spans = [*marked, *self._mark_runs(text, self.verdicts.is_telling, _PHRASE)]
         return [*spans, *self._mark_borrowed(text, spans)]
 
-    def mark_software(self, text: str) -> list[Span]:
+    def mark_software(self, text: str) -> list[PrivateSpan]:
         """Return the owner's entries in a name that the makers of public software chose."""
         spans = self._mark_runs(text, self._is_telling_entry, _SLUG)
         return [*spans, *self._mark_borrowed(text, spans)]
 
-    def mark_name(self, text: str, marked: Sequence[Span] = ()) -> list[Span]:
+    def mark_name(self, text: str, marked: Sequence[PrivateSpan] = ()) -> list[PrivateSpan]:
         """Return what's `marked`, the owner's entries, and each remaining piece that has an unknown word."""
         if not self.entries.private:
             return [*marked, *self._mark_pieces(text, marked)]
@@ -77,11 +77,11 @@ class Marker:
             return False
         return not all(is_api_group(slug[0]) or self._is_explained(key_of(slug[0])) for slug in _list_slugs(name))
 
-    def _mark_entries(self, text: str) -> Iterator[Span]:
+    def _mark_entries(self, text: str) -> Iterator[PrivateSpan]:
         """Yield what's under `alias` or `hide`, whatever else approves it, and even if it no longer exists."""
         for alias in ALIAS.finditer(text):
             if self.entries.is_hidden(alias[0]):  # it was hidden after a public snapshot gave it an alias
-                yield Span(*alias.span(), partial(alias[0].replace, "name-", "hidden-"))
+                yield PrivateSpan(*alias.span(), partial(alias[0].replace, "name-", "hidden-"))
         for slug in _list_slugs(text):
             if self.entries.is_kept_private(slug[0]):
                 yield self._mark(*slug.span(), slug[0])
@@ -90,7 +90,7 @@ class Marker:
             else:
                 yield from self._mark_words(slug, self.entries.is_kept_private)
 
-    def _mark_borrowed(self, text: str, marked: Sequence[Span]) -> Iterator[Span]:
+    def _mark_borrowed(self, text: str, marked: Sequence[PrivateSpan]) -> Iterator[PrivateSpan]:
         """Yield the hidden words that a published name has too, except where all of that name stands around them."""
         if not self.verdicts.borrowed:
             return
@@ -100,7 +100,7 @@ class Marker:
             if not any(name.start <= word.start and word.end <= name.end for name in published):
                 yield word
 
-    def _mark_pieces(self, text: str, cutting: Sequence[Span]) -> Iterator[Span]:
+    def _mark_pieces(self, text: str, cutting: Sequence[PrivateSpan]) -> Iterator[PrivateSpan]:
         """Yield what's private in the pieces that are left of a name without the `cutting` spans."""
         if self.verdicts.decisions.names.others == "publish" and not self.verdicts.refused:
             return
@@ -116,7 +116,7 @@ class Marker:
             for piece in _SLUG.finditer(rest, *slug.span()):
                 yield from self._mark_piece(piece)
 
-    def _mark_piece(self, piece: re.Match[str]) -> Iterable[Span]:
+    def _mark_piece(self, piece: re.Match[str]) -> Iterable[PrivateSpan]:
         """Return the refused parts of a piece of a name; all of it, if it has an unknown word."""
         key = key_of(piece[0])
         if is_api_group(piece[0]) or _VERSION.fullmatch(piece[0]) or self._is_harmless(key):
@@ -128,17 +128,17 @@ class Marker:
             return self._mark_words(piece, self.verdicts.refused.__contains__)
         return (self._mark(*piece.span(), piece[0]),)
 
-    def _mark_parts(self, piece: re.Match[str], parts: Iterable[str]) -> Iterator[Span]:
+    def _mark_parts(self, piece: re.Match[str], parts: Iterable[str]) -> Iterator[PrivateSpan]:
         words = WORD.finditer(piece.string, *piece.span())
         for part in parts:
             own = [next(words) for _ in part.split("-")]
             if part in self.verdicts.refused:
                 yield self._mark(own[0].start(), own[-1].end(), part)
 
-    def _mark_runs(self, text: str, is_private: Callable[[str], bool], unit: re.Pattern[str]) -> list[Span]:
+    def _mark_runs(self, text: str, is_private: Callable[[str], bool], unit: re.Pattern[str]) -> list[PrivateSpan]:
         return [span for slug in _list_slugs(text, unit) for span in self._mark_words(slug, is_private)]
 
-    def _mark_words(self, slug: re.Match[str], is_private: Callable[[str], bool]) -> Iterator[Span]:
+    def _mark_words(self, slug: re.Match[str], is_private: Callable[[str], bool]) -> Iterator[PrivateSpan]:
         """Yield each run of words whose key is private, overlapping ones too."""
         words = list(WORD.finditer(slug.string, *slug.span()))
         lowercase = [word[0].lower() for word in words]
@@ -148,8 +148,8 @@ class Marker:
                 if is_private(name):
                     yield self._mark(first.start(), words[at + count].end(), name)
 
-    def _mark(self, start: int, end: int, name: str) -> Span:
-        return Span(start, end, partial(self.conceal, name))
+    def _mark(self, start: int, end: int, name: str) -> PrivateSpan:
+        return PrivateSpan(start, end, partial(self.conceal, name))
 
     def _is_telling_entry(self, key: str) -> bool:
         return self.entries.is_kept_private(key) and self.verdicts.is_telling(key)

@@ -11,7 +11,7 @@ from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.hosts import WELL_KNOWN
 from kubefolio.privacy.known import MIN_LENGTH, Found, KnownValue, is_distinctive
-from kubefolio.privacy.naming.entries import Entries, Place
+from kubefolio.privacy.naming.entries import Entries, NamespaceAndName
 from kubefolio.privacy.naming.keys import key_of, list_key_runs, name_image, name_repository
 from kubefolio.privacy.naming.vocabulary import Vocabulary, everyday_namespaces, ordinary
 from kubefolio.support.frozen import frozen
@@ -39,7 +39,7 @@ class Verdicts:
     """The applications' namespaces, which `found` lacks if Git is the only source."""
     approved: frozenset[str]
     """Names that are public without an entry, such as those in a public repository."""
-    places: tuple[Place, ...] = ()
+    places: tuple[NamespaceAndName, ...] = ()
     """The namespace and the name of each application."""
     named_by_workloads: frozenset[str] = frozenset()
     """Releases that are published with all their workloads, as `blog` is with `blog-wordpress`."""

@@ -58,7 +58,7 @@ _CHART = (
 _NO_WORDS = Markup()
 
 
-class Window(NamedTuple):
+class ChartWindow(NamedTuple):
     """The time that a chart shows."""
 
     start: datetime
@@ -66,7 +66,7 @@ class Window(NamedTuple):
     step_s: int
 
 
-class Mark(NamedTuple):
+class LevelLine(NamedTuple):
     """A horizontal line, such as the pods' requests."""
 
     kind: str
@@ -86,7 +86,7 @@ class _Axis(NamedTuple):
 class _Frame(dict[datetime, tuple[float, str]]):
     """What all charts of a window share. It gives the place of each time, as a number and as text."""
 
-    def __init__(self, window: Window) -> None:
+    def __init__(self, window: ChartWindow) -> None:
         super().__init__()
         self._window = window
         self.steps = _write_number(max(1, self[window.end][0]))
@@ -103,10 +103,10 @@ def draw_chart(
     title: str,
     points: Sequence[Point],
     unit: Unit,
-    window: Window,
+    window: ChartWindow,
     *,
     top: float = 0,
-    marks: Sequence[Mark] = (),
+    marks: Sequence[LevelLine] = (),
     peaks: Peaks | None = None,
     headline: float = 0,
 ) -> Markup:
@@ -145,7 +145,7 @@ def draw_chart(
     return _assemble(title, window, _Axis(axis_top, axis_bottom, symbol), shapes, words)
 
 
-def compare_shares(title: str, lines: Mapping[str, Sequence[Point]], window: Window) -> Markup:
+def compare_shares(title: str, lines: Mapping[str, Sequence[Point]], window: ChartWindow) -> Markup:
     """Return a chart with a line for each name; nothing without points. The points must be in the window.
 
     It has no legend. Its lines are numbered in their order, and `.kf-key` shows the colour of a number.
@@ -165,12 +165,14 @@ def compare_shares(title: str, lines: Mapping[str, Sequence[Point]], window: Win
     return _assemble(title, window, _Axis(top, bottom, symbol), shapes)
 
 
-def crop(points: Sequence[Point], window: Window) -> Sequence[Point]:
+def crop(points: Sequence[Point], window: ChartWindow) -> Sequence[Point]:
     """Return the points, which are in order of time, from the window's start."""
     return points[bisect_left(points, window.start, key=_TIME) :]
 
 
-def _assemble(title: str, window: Window, axis: _Axis, shapes: Sequence[Markup], words: Markup = _NO_WORDS) -> Markup:
+def _assemble(
+    title: str, window: ChartWindow, axis: _Axis, shapes: Sequence[Markup], words: Markup = _NO_WORDS
+) -> Markup:
     language = current_language().code
     frame = _lay_out(window, language)
     return fill(
@@ -197,7 +199,9 @@ def _draw_line(points: Sequence[Point], frame: _Frame, divisor: float) -> Markup
     return line
 
 
-def _write_legend(marks: Sequence[Mark], drawn: Sequence[Mark], points: Sequence[Point], window: Window) -> Markup:
+def _write_legend(
+    marks: Sequence[LevelLine], drawn: Sequence[LevelLine], points: Sequence[Point], window: ChartWindow
+) -> Markup:
     """Return the marks' texts, the drawn ones first, and the time of the last point if the line ends early."""
     legend = [fill(' <span class="is-{}">{}</span>', mark.kind, mark.text) for mark in drawn]
     legend += [fill(" <span>{}</span>", mark.text) for mark in marks if mark not in drawn]
@@ -206,7 +210,7 @@ def _write_legend(marks: Sequence[Mark], drawn: Sequence[Mark], points: Sequence
     return Markup().join(legend)
 
 
-def describe_early_end(points: Sequence[Point], window: Window) -> str:
+def describe_early_end(points: Sequence[Point], window: ChartWindow) -> str:
     """Return when a line ends; empty if it reaches the window's end."""
     ends_early = (window.end - points[-1].at).total_seconds() >= window.step_s / 2
     if ends_early and len(points) > 1 and window.step_s < _DAY_S:
@@ -264,7 +268,7 @@ def _trace(points: Sequence[Point], frame: _Frame, divisor: float) -> str:
     return "".join(commands)
 
 
-def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: Window, peaks: Peaks | None) -> str:
+def _describe_peak(top: Point, lowest: float | None, unit: Unit, window: ChartWindow, peaks: Peaks | None) -> str:
     """Return the words below a chart. A single point has no lowest value.
 
     They say "Highest ≥" if the value is an average, or comes from one of several containers. They say "Highest point"
@@ -306,11 +310,11 @@ def _label_values(top: float, bottom: float, symbol: str, _language: str) -> Mar
 
 
 @lru_cache(maxsize=16)
-def _lay_out(window: Window, _language: str) -> _Frame:
+def _lay_out(window: ChartWindow, _language: str) -> _Frame:
     return _Frame(window)
 
 
-def _label_dates(window: Window) -> Markup:
+def _label_dates(window: ChartWindow) -> Markup:
     """Return the labels of the horizontal axis: the times at its ends, and evenly between them, in UTC."""
     span = window.end - window.start
     count = _DATES if span < _WITH_YEAR else _DATES - 1

@@ -13,7 +13,7 @@ from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth
 from kubefolio.model.verdict import NotKnown
 from kubefolio.rendering.components.drift import list_differences
 from kubefolio.rendering.components.encode import format_day
-from kubefolio.rendering.components.tone import State, Tone
+from kubefolio.rendering.components.tone import MarkedState, Tone
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, tr_known, trn
 
@@ -55,7 +55,7 @@ HEALTH: Mapping[str, tuple[Tone, tuple[str, str]]] = {
 
 
 @frozen
-class Condition:
+class ApplicationState:
     """The state of an application."""
 
     word: str
@@ -73,8 +73,8 @@ class Condition:
     """The version in Git, if another one runs."""
 
     @property
-    def state(self) -> State:
-        return State(self.word, self.tone)
+    def state(self) -> MarkedState:
+        return MarkedState(self.word, self.tone)
 
     @property
     def needs_attention(self) -> bool:
@@ -88,12 +88,12 @@ class _InGit:
     difference: str = ""
 
 
-def describe_condition(one: Application, now: datetime | None, *, has_git: bool) -> Condition:
+def describe_condition(one: Application, now: datetime | None, *, has_git: bool) -> ApplicationState:
     """Return the state of an application. Without `has_git`, only plain manifests are compared with Git."""
     git = _compare_with_git(one) if (has_git or one.manifests) and one.health else _InGit("")
     if isinstance(one.health_verdict, NotKnown):
         word = tr("Not known") if one.health else ""
-        return Condition(word, "", "quiet", git.difference, None, git.state, git.wanted)
+        return ApplicationState(word, "", "quiet", git.difference, None, git.state, git.wanted)
     health = one.health_verdict.value
     part = health.cause
     tone, words = HEALTH[one.health]
@@ -108,7 +108,7 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
                 why = "; ".join(filter(None, (tr_known(word), why)))
             word, says = _PARTLY_READY
     says = qualify_health(tr_known(says), [one])
-    return Condition(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
+    return ApplicationState(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
 
 
 def qualify_health(words: str, applications: Iterable[Application]) -> str:

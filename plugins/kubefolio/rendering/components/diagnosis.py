@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from kubefolio.claims import Verdict
+from kubefolio.claims import ClaimResult
 from kubefolio.facts.base import Missing
 from kubefolio.measures import Measurement
 from kubefolio.support.language import Message
@@ -23,7 +23,7 @@ def hide_diagnosis(taken: Measurement) -> Measurement:
     return replace(taken, value=hide_reason(taken.value)) if isinstance(taken.value, Missing) else taken
 
 
-def word_for_visitors(verdict: Verdict) -> Verdict:
+def word_for_visitors(verdict: ClaimResult) -> ClaimResult:
     """Return a verdict whose reason doesn't say why its value is missing or partial."""
     if verdict.taken is None:
         return verdict

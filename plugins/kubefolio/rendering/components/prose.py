@@ -119,7 +119,7 @@ class Printed:
         return type(self._value).__name__
 
 
-class Unread(Printed):
+class UnreadInProse(Printed):
     """A missing fact. It prints as `not measured`, with the reason."""
 
     def __str__(self) -> str:
@@ -179,13 +179,13 @@ def _expose(value: object) -> object:
             return mask(value)
         case tuple():
             return _List(map(_expose, value))
-    return Unread(value) if isinstance(value, Missing) else Printed(value)
+    return UnreadInProse(value) if isinstance(value, Missing) else Printed(value)
 
 
 def as_data(value: object) -> object:
     """Return a value with the facts in it as JSON's types. Text keeps its masks, and a missing fact has its reason."""
     match value:
-        case Unread():
+        case UnreadInProse():
             return {"missing": value.missing}
         case Printed():
             return {name: as_data(value[name]) for name in dir(value)}
@@ -217,7 +217,7 @@ def _represent(dumper: yaml.representer.BaseRepresenter, value: object) -> yaml.
     return dumper.represent_data(plain)
 
 
-for _type in (*BUILT_IN, Printed, Unread):
+for _type in (*BUILT_IN, Printed, UnreadInProse):
     yaml.SafeDumper.add_representer(_type, _represent)
     yaml.Dumper.add_representer(_type, _represent)
 

@@ -14,7 +14,7 @@ Tone = Literal["good", "warn", "bad", "quiet"]
 
 
 @frozen
-class State:
+class MarkedState:
     """A state, shown as a word with a coloured mark."""
 
     text: str
@@ -34,16 +34,16 @@ class State:
         return str(fill('<span class="kf-state kf-state--{}">{}</span>', self.tone, encode(self.words)))
 
 
-CORDONED = State("Cordoned", "warn")
+CORDONED = MarkedState("Cordoned", "warn")
 
 
-def node_state(node: Node) -> State:
+def node_state(node: Node) -> MarkedState:
     """Return the state of a node like kubectl: it isn't ready if its kubelet stopped reporting."""
     if node.is_down:
-        return State("Not ready", "bad")
+        return MarkedState("Not ready", "bad")
     if isinstance(node.ready, Missing):
-        return State("Unknown")
+        return MarkedState("Unknown")
     for condition in node.conditions:
         if condition.type.endswith("Pressure") and condition.status == "True":  # the kubelet evicts pods
-            return State(condition.type, "warn")
-    return State("Ready", "good") if node.schedulable else CORDONED
+            return MarkedState(condition.type, "warn")
+    return MarkedState("Ready", "good") if node.schedulable else CORDONED

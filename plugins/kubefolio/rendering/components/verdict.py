@@ -6,14 +6,14 @@ import re
 
 from markupsafe import Markup
 
-from kubefolio.claims import Outcome, Verdict, results
+from kubefolio.claims import ClaimResult, Outcome, results
 from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.facts.base import Missing, SourceName
 from kubefolio.measures import Measurement
 from kubefolio.measures.base import format_threshold
 from kubefolio.rendering.components.encode import encode, fill, printable, sentence
 from kubefolio.rendering.components.links import EVIDENCE, relative
-from kubefolio.rendering.components.tone import State, Tone
+from kubefolio.rendering.components.tone import MarkedState, Tone
 from kubefolio.support.language import mark, tr, tr_known, trn
 
 WORDS: dict[Outcome, tuple[str, Tone]] = {
@@ -30,14 +30,14 @@ SOURCES: dict[SourceName, str] = {
 MY_WORD = results.MY_WORD
 
 
-def state_of_verdict(outcome: Outcome) -> State:
+def state_of_verdict(outcome: Outcome) -> MarkedState:
     word, tone = WORDS[outcome]
-    return State(tr(word), tone)
+    return MarkedState(tr(word), tone)
 
 
-def word_verdict(verdict: Verdict) -> State:
+def word_verdict(verdict: ClaimResult) -> MarkedState:
     """Return the word and the tone of a verdict, which is `Met so far` for a young source."""
-    return State(tr("Met so far"), "good") if verdict.is_so_far else state_of_verdict(verdict.outcome)
+    return MarkedState(tr("Met so far"), "good") if verdict.is_so_far else state_of_verdict(verdict.outcome)
 
 
 def is_unavailable(value: object) -> bool:
@@ -53,7 +53,7 @@ def evidence_of(id_: str, page: str) -> str:
     return relative(page, f"{EVIDENCE}#{anchor(id_)}")
 
 
-def format_target(verdict: Verdict, *, is_brief: bool = False) -> str:
+def format_target(verdict: ClaimResult, *, is_brief: bool = False) -> str:
     """Return what a claim expects in the reader's language: `at least 99.9%`, `at most 3`, `all`.
 
     With `is_brief`, a share's minimum is only the number, as in an SLO.
@@ -83,7 +83,7 @@ def list_sources(taken: Measurement) -> str:
     return tr("{sources} (from the last snapshot)", sources=listed) if stands_in else listed
 
 
-def render_claim(verdict: Verdict, words: Markup, page: str, *, with_caveat: bool = True) -> Markup:
+def render_claim(verdict: ClaimResult, words: Markup, page: str, *, with_caveat: bool = True) -> Markup:
     """Return the words of a claim as a link to its evidence, with a mark and a tip that has the measured value."""
     address = evidence_of(verdict.claim.id, page)
     link = fill('<a class="kf-fact" href="{}">{}</a>', address, words)
@@ -94,7 +94,7 @@ def render_claim(verdict: Verdict, words: Markup, page: str, *, with_caveat: boo
     return claim + render_caveat(verdict) if with_caveat else claim
 
 
-def _render_tip(verdict: Verdict, address: str) -> Markup:
+def _render_tip(verdict: ClaimResult, address: str) -> Markup:
     """Return what a claim shows on hover, focus and tap. As a popover, it's hidden where our CSS is missing."""
     taken = verdict.taken
     finding = verdict.claim.excuse if taken is None else f"{tr_known(taken.measure.title)}: {taken.text}"
@@ -107,7 +107,7 @@ def _render_tip(verdict: Verdict, address: str) -> Markup:
     return fill('<span class="kf-tip" popover data-search-exclude>{}</span>', Markup(" ").join(lines))
 
 
-def render_caveat(verdict: Verdict) -> Markup:
+def render_caveat(verdict: ClaimResult) -> Markup:
     """Return what follows the words of a claim that's missed, met so far or can't be checked; else nothing."""
     if verdict.outcome == "fails" and verdict.taken:
         miss = _describe_miss(verdict.claim.says, verdict.taken)

@@ -7,19 +7,19 @@ from kubefolio.facts.base import need
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.rendering.diagram.text import Box
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import format_applications, has_route_or_address, name_place, place_applications
 from kubefolio.support.language import tr, trn
 
 
-def count_behind(world: World, ways_in: Sequence[tuple[list[Box], list[Application]]]) -> Iterator[list[Box]]:
+def count_behind(page_data: PageData, ways_in: Sequence[tuple[list[Box], list[Application]]]) -> Iterator[list[Box]]:
     """Yield each way in with its number of applications, and then the same for each zone that has none.
 
     A zone's first way in also counts those of the zone that none of its ways leads to.
     """
     if not ways_in:  # the title has the only number
         return
-    places = place_applications(need(world.all_applications), has_cluster=world.has_cluster)
+    places = place_applications(need(page_data.all_applications), has_cluster=page_data.has_cluster)
     uncounted: dict[str, set[Application]] = {zone: set(place.members) for zone, place in places.items()}
     for way_in, reached in ways_in:
         uncounted.get(way_in[0].style, set()).difference_update(reached)
@@ -34,7 +34,7 @@ def count_behind(world: World, ways_in: Sequence[tuple[list[Box], list[Applicati
     for zone, place in places.items():
         if zone in uncounted:
             style = "unknown" if any(member.zone == "unknown" for member in place.members) else zone
-            source = Box((name_place(world.site, zone, place),), style, "outside")
+            source = Box((name_place(page_data.site, zone, place),), style, "outside")
             yield [source, Box((format_applications(len(place.members)),), style, identity=source)]
 
 

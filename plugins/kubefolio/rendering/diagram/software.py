@@ -14,7 +14,7 @@ from kubefolio.model.layers import GATEWAY, PLATFORM_LAYERS, TUNNEL
 from kubefolio.model.software import reword, software_catalogue
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.diagram.text import Box
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.support.language import mark, tr_known
 from kubefolio.support.versions import shorten_version
@@ -23,10 +23,10 @@ CLOUDFLARE = "Cloudflare Tunnel"
 _MAX_IN_LAYER = 10
 
 
-def find_software(world: World) -> dict[str, Box]:
+def find_software(page_data: PageData) -> dict[str, Box]:
     """Return a box for each software that runs, by its ID; without a cluster, for each that Git declares."""
     sightings = defaultdict[Software, list[tuple[Application | None, str]]](list)
-    for software, application, version in _list_sightings(world):
+    for software, application, version in _list_sightings(page_data):
         sightings[software].append((application, version))
     boxes = {}
     for software, places in sightings.items():
@@ -64,47 +64,47 @@ def name_software(software: Software) -> str:
     return CLOUDFLARE if software.id == "cloudflared" else software.name or software.id
 
 
-def _list_sightings(world: World) -> Iterator[tuple[Software, Application | None, str]]:
+def _list_sightings(page_data: PageData) -> Iterator[tuple[Software, Application | None, str]]:
     """Yield software with its application and version. That of hidden applications is left out."""
     owners: dict[int, Application] = {}
-    for application in need(world.all_applications):
+    for application in need(page_data.all_applications):
         owners |= dict.fromkeys(map(id, application.workloads), application)
-    catalogue = software_catalogue(world.facts)
-    for application in need(world.applications):
-        runs = any(map(_is_running, application.workloads)) or not world.has_cluster
+    catalogue = software_catalogue(page_data.facts)
+    for application in need(page_data.applications):
+        runs = any(map(_is_running, application.workloads)) or not page_data.has_cluster
         is_bundle = application.workloads and application.software and application.software.id.endswith("stack")
         if runs and application.software and not is_bundle:  # a bundle's images say what it's made of
             yield application.software, application, application.version
-    if not world.has_cluster:  # else its workloads show it
-        yield from ((controller, None, "") for controller in _list_controllers(world))
-        yield from _list_further_charts(world)
-    for workload in seen(*(getattr(world.facts, field) for field in WORKLOAD_FIELDS)):
+    if not page_data.has_cluster:  # else its workloads show it
+        yield from ((controller, None, "") for controller in _list_controllers(page_data))
+        yield from _list_further_charts(page_data)
+    for workload in seen(*(getattr(page_data.facts, field) for field in WORKLOAD_FIELDS)):
         owner = owners.get(id(workload))
-        if owner in world.hidden or is_hidden(workload.name, workload.namespace) or not _is_running(workload):
+        if owner in page_data.hidden or is_hidden(workload.name, workload.namespace) or not _is_running(workload):
             continue
         for container in workload.containers:
             software = catalogue.of_image(container.image)
-            software = software and reword(software, world.facts)
+            software = software and reword(software, page_data.facts)
             if software and not _is_main(software, owner):
                 yield software, owner, parse_image(container.image).tag
 
 
-def _list_further_charts(world: World) -> Iterator[tuple[Software, Application, str]]:
+def _list_further_charts(page_data: PageData) -> Iterator[tuple[Software, Application, str]]:
     """Yield the other software that applications install by chart, like Sealed Secrets in a chart of several tools."""
-    catalogue = software_catalogue(world.facts)
-    for application in need(world.applications):
+    catalogue = software_catalogue(page_data.facts)
+    for application in need(page_data.applications):
         for chart in application.charts:
             software = catalogue.of_remote_chart(chart)
-            software = software and reword(software, world.facts)
+            software = software and reword(software, page_data.facts)
             if software and not _is_main(software, application):
                 yield software, application, ""
 
 
-def _list_controllers(world: World) -> Iterator[Software]:
+def _list_controllers(page_data: PageData) -> Iterator[Software]:
     """Yield Argo CD or Flux if it deploys the repository, since it's often installed by hand."""
-    for repository in seen(world.facts.repository):
+    for repository in seen(page_data.facts.repository):
         for controller in filter(None, map(find_known, repository.controllers)):
-            yield reword(controller, world.facts)
+            yield reword(controller, page_data.facts)
 
 
 def _is_main(software: Software, application: Application | None) -> bool:

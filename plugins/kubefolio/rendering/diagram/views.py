@@ -22,7 +22,7 @@ from kubefolio.rendering.diagram.counts import count_behind
 from kubefolio.rendering.diagram.software import find_software, list_platform
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.diagram.ways import draw_paths, group_by_path
-from kubefolio.rendering.pages.base import World, find_kubernetes_version
+from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from kubefolio.rendering.pages.exposure import format_applications
 from kubefolio.rendering.pages.parts import describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
@@ -41,19 +41,19 @@ _NONE_FOUND = Missing("none of these applications was found", "absent")
 _NO_NODES = Missing("Git doesn't list nodes, and no cluster is connected", "not-configured")
 
 
-def draw_diagram(world: World, view: str = "ways", names: Collection[str] = ()) -> Diagram:
+def draw_diagram(page_data: PageData, view: str = "ways", names: Collection[str] = ()) -> Diagram:
     """Return one of `VIEWS`, or the diagram of the named applications; raise NotReadError if the facts lack it."""
     if view == "nodes":
-        return _draw_nodes(world)
-    running = find_software(world)
+        return _draw_nodes(page_data)
+    running = find_software(page_data)
     if view == "stack":
-        return _draw_stack(world, running)
-    chosen = list(dict.fromkeys(each for name in names for home, each in world.find(name) if home is world))
+        return _draw_stack(page_data, running)
+    chosen = list(dict.fromkeys(each for name in names for home, each in page_data.find(name) if home is page_data))
     if chosen:
-        return _fit(partial(_draw_chosen, world, chosen, running))
+        return _fit(partial(_draw_chosen, page_data, chosen, running))
     if names:
         raise NotReadError(_NONE_FOUND)
-    return _fit(partial(_draw_ways, world, running))
+    return _fit(partial(_draw_ways, page_data, running))
 
 
 def _fit(draw: Callable[[int], Diagram]) -> Diagram:
@@ -65,61 +65,65 @@ def _fit(draw: Callable[[int], Diagram]) -> Diagram:
     return diagram
 
 
-def _draw_ways(world: World, running: Mapping[str, Box], detail: int) -> Diagram:
-    diagram = Diagram(_count_cluster(world))
+def _draw_ways(page_data: PageData, running: Mapping[str, Box], detail: int) -> Diagram:
+    diagram = Diagram(_count_cluster(page_data))
     above: set[Target] = set()
-    for way_in, reached in draw_paths(world, running, group_by_path(need(world.applications)), detail):
+    for way_in, reached in draw_paths(page_data, running, group_by_path(need(page_data.applications)), detail):
         diagram.add(*way_in, replace(_box_some(reached, way_in[0].style, above), identity=tuple(way_in)))
         above.update(reached)
     if not diagram.chains:
-        diagram.add(Box((tr("No route or port was found"), str(_box_some(need(world.applications)))), "unknown"))
+        diagram.add(Box((tr("No route or port was found"), str(_box_some(need(page_data.applications)))), "unknown"))
     return diagram
 
 
-def _count_cluster(world: World) -> str:
-    applications = format_applications(len(need(world.all_applications)), is_partial=world.may_have_more)
-    if world.measured["applications.total"].gap:
+def _count_cluster(page_data: PageData) -> str:
+    applications = format_applications(len(need(page_data.all_applications)), is_partial=page_data.may_have_more)
+    if page_data.measured["applications.total"].gap:
         return applications
-    if world.facts.nodes.gap() or any(node.pool for node in world.facts.nodes.known):  # a pool grows and shrinks
+    if page_data.facts.nodes.gap() or any(
+        node.pool for node in page_data.facts.nodes.known
+    ):  # a pool grows and shrinks
         return applications
-    nodes = trn("{count} node", "{count} nodes", len(world.facts.nodes.known))
+    nodes = trn("{count} node", "{count} nodes", len(page_data.facts.nodes.known))
     return tr("{applications} on {nodes}", applications=applications, nodes=nodes)
 
 
-def _draw_stack(world: World, running: Mapping[str, Box]) -> Diagram:
-    diagram = Diagram(_count_cluster(world), is_stack=True)
-    paths = group_by_path(need(world.all_applications))  # hidden ones count, as on the map
+def _draw_stack(page_data: PageData, running: Mapping[str, Box]) -> Diagram:
+    diagram = Diagram(_count_cluster(page_data), is_stack=True)
+    paths = group_by_path(need(page_data.all_applications))  # hidden ones count, as on the map
     main = {path: reached for path, reached in paths.items() if path.zone == "internet" or not path.is_port}
-    for chain in count_behind(world, list(draw_paths(world, running, main or paths, _MAX_WAYS_OF_STACK))):
+    for chain in count_behind(page_data, list(draw_paths(page_data, running, main or paths, _MAX_WAYS_OF_STACK))):
         diagram.add(*chain)
-    if world.has_cluster and missing_routes(world.facts):
+    if page_data.has_cluster and missing_routes(page_data.facts):
         diagram.add(Box((tr("Not known: routes were not read"),), "unknown", "outside"))
     for box in list_platform(running, diagram.boxes):
         diagram.add(box)
     if not diagram.chains:
-        diagram.add(replace(_box_some(need(world.applications)), layer=tr("Applications")))
-    if world.has_cluster:
-        add_base(diagram, world)
+        diagram.add(replace(_box_some(need(page_data.applications)), layer=tr("Applications")))
+    if page_data.has_cluster:
+        add_base(diagram, page_data)
     return diagram
 
 
-def add_base(diagram: Diagram, world: World) -> None:
+def add_base(diagram: Diagram, page_data: PageData) -> None:
     """Add the nodes with their operating system and Kubernetes, and a dashed box for what wasn't read."""
-    if any(getattr(world.facts, field).gap() for field in WORKLOAD_FIELDS):
+    if any(getattr(page_data.facts, field).gap() for field in WORKLOAD_FIELDS):
         diagram.add(Box((tr("Not known"), tr("Some workloads were not read.")), "unknown", layer=tr("Platform")))
-    if world.facts.nodes.gap():
+    if page_data.facts.nodes.gap():
         diagram.add(Box((tr("Nodes were not read."),), "unknown", "node"))
     else:
-        for box in _list_nodes(world, has_names=False):
+        for box in _list_nodes(page_data, has_names=False):
             diagram.add(box)
-    version = shorten_version(find_kubernetes_version(world).text)
-    diagram.software = (*_list_systems(world), Box((KUBERNETES,), icon=KUBERNETES, version=version))
-    if distribution := platform(world.facts).distribution:
+    version = shorten_version(find_kubernetes_version(page_data).text)
+    diagram.software = (*_list_systems(page_data), Box((KUBERNETES,), icon=KUBERNETES, version=version))
+    if distribution := platform(page_data.facts).distribution:
         diagram.software += (Box((distribution.name,), icon=find_slug(distribution.name)),)
 
 
-def _draw_chosen(world: World, chosen: Sequence[Application], running: Mapping[str, Box], detail: int) -> Diagram:
-    edges = [edge for user in chosen for edge in world.dependencies.uses(user) if _is_drawn(edge, chosen)]
+def _draw_chosen(
+    page_data: PageData, chosen: Sequence[Application], running: Mapping[str, Box], detail: int
+) -> Diagram:
+    edges = [edge for user in chosen for edge in page_data.dependencies.uses(user) if _is_drawn(edge, chosen)]
     edges.sort(key=lambda edge: (chosen.index(edge.user), if_public(edge.used.name), edge.kind))
     stores = {edge.used for edge in edges if edge.kind in ("database", "cache")}
     users = Counter(edge.used for edge in edges if edge.used not in chosen)
@@ -127,7 +131,7 @@ def _draw_chosen(world: World, chosen: Sequence[Application], running: Mapping[s
     boxes |= _assign_boxes([used for used, _ in users.most_common()], detail, "", stores)
     diagram = Diagram()
     reaches = defaultdict[tuple[Box, ...], list[Target]](list)
-    for way_in, reached in draw_paths(world, running, group_by_path(chosen), detail):
+    for way_in, reached in draw_paths(page_data, running, group_by_path(chosen), detail):
         for application in reached:
             diagram.add(*way_in, boxes[application])
             reaches[*way_in, boxes[application]].append(application)
@@ -169,29 +173,29 @@ def _assign_boxes(targets: Sequence[Target], detail: int, style: str, stores: Co
     return boxes | dict.fromkeys(rest, _box_some(rest, style))
 
 
-def _draw_nodes(world: World) -> Diagram:
-    if not world.has_cluster:
+def _draw_nodes(page_data: PageData) -> Diagram:
+    if not page_data.has_cluster:
         raise NotReadError(_NO_NODES)
-    check_complete(world.facts.nodes)
-    running = {} if isinstance(world.applications, Missing) else find_software(world)
+    check_complete(page_data.facts.nodes)
+    running = {} if isinstance(page_data.applications, Missing) else find_software(page_data)
     on_nodes = sorted((running[name] for name in _ON_EVERY_NODE if name in running), key=str)
-    software = (*_list_systems(world), *on_nodes)
+    software = (*_list_systems(page_data), *on_nodes)
     diagram = Diagram(", ".join(map(str, software)), software=software)
-    for box in _list_nodes(world, has_names=True):
+    for box in _list_nodes(page_data, has_names=True):
         diagram.add(box)
     return diagram
 
 
-def _list_systems(world: World) -> Iterator[Box]:
-    for system in platform(world.facts).systems:
+def _list_systems(page_data: PageData) -> Iterator[Box]:
+    for system in platform(page_data.facts).systems:
         yield Box((system.name,), icon=find_slug(system.name), version=shorten_version(*system.version.split(", ")))
 
 
-def _list_nodes(world: World, *, has_names: bool) -> Iterator[Box]:
+def _list_nodes(page_data: PageData, *, has_names: bool) -> Iterator[Box]:
     """Yield a box for each node; of many nodes, one for each role and size."""
     nodes = sorted(
         (not node.is_control_plane, describe_capacity([node], _format_memory), if_public(node.name))
-        for node in world.facts.nodes.known
+        for node in page_data.facts.nodes.known
     )
     roles = {False: tr("Control plane"), True: tr("Worker")}
     if len(nodes) <= _MAX_NODES:

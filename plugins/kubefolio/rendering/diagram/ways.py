@@ -12,7 +12,7 @@ from kubefolio.model.software import index_gateway_software
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.diagram.software import CLOUDFLARE
 from kubefolio.rendering.diagram.text import Box
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import name_door, name_zone
 from kubefolio.support.language import tr
 
@@ -37,28 +37,28 @@ def group_by_path(applications: Iterable[Application]) -> dict[Path, list[Applic
 
 
 def draw_paths(
-    world: World, running: Mapping[str, Box], paths: dict[Path, list[Application]], detail: int
+    page_data: PageData, running: Mapping[str, Box], paths: dict[Path, list[Application]], detail: int
 ) -> Iterator[tuple[list[Box], list[Application]]]:
     """Yield the boxes of each path with what it leads to. Zones share no door: arrows would join what's apart."""
     for path, reached in _merge_paths(paths, detail).items():
-        source = tr("Exposure unknown") if path.zone == "unknown" else name_zone(world.site, path.zone)
+        source = tr("Exposure unknown") if path.zone == "unknown" else name_zone(page_data.site, path.zone)
         boxes = [Box((source,), path.zone, "outside")]
         if path.tunnel:
             application = running["cloudflared"].application if "cloudflared" in running else None
             boxes.append(Box((path.tunnel,), path.zone, product=CLOUDFLARE, icon="cloudflare", application=application))
         if path.door:
             door = Box((path.door,), path.zone, identity=path.tunnel)
-            if proxy := running.get(_find_proxy(world, path, reached)):
+            if proxy := running.get(_find_proxy(page_data, path, reached)):
                 door = replace(proxy, lines=door.lines, style=door.style, identity=door.identity, product=str(proxy))
             boxes.append(door)
         yield boxes, reached
 
 
-def _find_proxy(world: World, path: Path, reached: list[Application]) -> str:
+def _find_proxy(page_data: PageData, path: Path, reached: list[Application]) -> str:
     """Return the ID of the software that a path's door is; nothing unless all evidence agrees."""
     if path.is_port:
         return ""
-    by_gateway = index_gateway_software(world.facts)
+    by_gateway = index_gateway_software(page_data.facts)
     proxies = set()
     for application in reached:
         ways = _index_ways(application)
@@ -66,7 +66,7 @@ def _find_proxy(world: World, path: Path, reached: list[Application]) -> str:
         if gateways and gateways <= by_gateway.keys():
             proxies |= {by_gateway[gateway] for gateway in gateways}
         elif [other for other in ways if not other.is_port] == [path]:  # an edge doesn't say which way it's on
-            used = (edge.used for edge in world.dependencies.uses(application) if edge.reason == "gateway")
+            used = (edge.used for edge in page_data.dependencies.uses(application) if edge.reason == "gateway")
             proxies |= {proxy.software.id for proxy in used if isinstance(proxy, Application) and proxy.software}
     return proxies.pop() if len(proxies) == 1 else ""
 

@@ -17,7 +17,7 @@ from jinja2.tests import TESTS
 
 from kubefolio.facts.base import PENDING, UNREAD
 from kubefolio.rendering.components.masking import HIDDEN_TAG, MaskedText, adopt, mask, unmask
-from kubefolio.rendering.components.prose import BUILT_IN, Flag, Printed, Unread, as_data
+from kubefolio.rendering.components.prose import BUILT_IN, Flag, Printed, UnreadInProse, as_data
 from kubefolio.support.errors import PageError
 from kubefolio.support.language import ENGLISH, tr_known, use_language
 
@@ -120,7 +120,7 @@ def _call_with_fields(function: _Function, value: object, *arguments: object, **
 
 def _call_with_list(function: _Function, context: object, value: object, *arguments: object, **named: object) -> object:
     """Call a filter for lists. What wasn't read stays unread; a kind that isn't installed may pass for empty."""
-    is_unknown = isinstance(value, Unread) and value.cause != "absent"
+    is_unknown = isinstance(value, UnreadInProse) and value.cause != "absent"
     return value if is_unknown else function(context, value, *arguments, **named)
 
 
@@ -129,7 +129,7 @@ def _call_with_field(function: _Function, context: Context, value: Any, *argumen
     if value and arguments:
         value = list(value)
         fields = list(map(make_attrgetter(context.environment, arguments[0]), value))
-        if fields and all(isinstance(field, Unread) and field.cause in UNREAD for field in fields):
+        if fields and all(isinstance(field, UnreadInProse) and field.cause in UNREAD for field in fields):
             return fields[0]
     return _call_with_list(function, context, value, *arguments, **named)
 

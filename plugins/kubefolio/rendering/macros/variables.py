@@ -19,38 +19,40 @@ from kubefolio.model.exposure import ELSEWHERE, find_exposure_gap
 from kubefolio.model.reach.declared import CHARTS_ADD_MORE
 from kubefolio.rendering.components.links import CLUSTERS, relative
 from kubefolio.rendering.components.masking import MASKS, MaskedText
-from kubefolio.rendering.components.notice import Site, site_of
-from kubefolio.rendering.components.prose import Printed, Unread
+from kubefolio.rendering.components.notice import PageOptions, site_of
+from kubefolio.rendering.components.prose import Printed, UnreadInProse
 from kubefolio.rendering.pages.applications.record import Record, find_record
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import format_size
 from kubefolio.support.errors import PageError
 from kubefolio.support.language import use_language
 
 
-def wrap_facts(cluster: Cluster, site: Site, page: Callable[[], str]) -> Printed:
+def wrap_facts(cluster: Cluster, site: PageOptions, page: Callable[[], str]) -> Printed:
     """Return the facts of a cluster for templates; `page` returns the address of the current page."""
 
     @cache
-    def build_world() -> World:
-        return World(cluster.facts, site_of(cluster, site), root=f"{CLUSTERS}{cluster.name}/" if cluster.name else "")
+    def build_page_data() -> PageData:
+        return PageData(
+            cluster.facts, site_of(cluster, site), root=f"{CLUSTERS}{cluster.name}/" if cluster.name else ""
+        )
 
     @lru_cache(maxsize=1)
     def list_applications(page: str) -> tuple[Record, ...] | Missing:
-        world = build_world()
-        if isinstance(world.applications, Missing):
-            return world.applications
+        page_data = build_page_data()
+        if isinstance(page_data.applications, Missing):
+            return page_data.applications
         with use_language(site.language):
-            return tuple(_describe(world, application, page) for application in world.applications)
+            return tuple(_describe(page_data, application, page) for application in page_data.applications)
 
     return Printed(cluster.facts, applications=lambda: list_applications(page()))
 
 
-def _describe(world: World, application: Application, page: str) -> Record:
+def _describe(page_data: PageData, application: Application, page: str) -> Record:
     """Return an application's record with its link. A list that's empty because it wasn't read says so."""
-    record = find_record(world, application)
-    address = world.site.places.find(world.application_pages[application])
-    host_gap, image_gap = _find_gaps(world, application)
+    record = find_record(page_data, application)
+    address = page_data.site.places.find(page_data.application_pages[application])
+    host_gap, image_gap = _find_gaps(page_data, application)
     return msgspec.structs.replace(
         record,
         hosts=record.hosts or host_gap or (),
@@ -59,17 +61,17 @@ def _describe(world: World, application: Application, page: str) -> Record:
     )
 
 
-def _find_gaps(world: World, application: Application) -> tuple[Missing | None, Missing | None]:
+def _find_gaps(page_data: PageData, application: Application) -> tuple[Missing | None, Missing | None]:
     """Return why an application may have hosts that weren't read, and why it may have such images."""
     if application.may_have_more:
         return CHARTS_ADD_MORE, CHARTS_ADD_MORE
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         return None, None
     if application.gitops and not application.is_local:
         return ELSEWHERE, ELSEWHERE
-    workloads = pick(world.facts, ("pods", *WORKLOAD_FIELDS))
+    workloads = pick(page_data.facts, ("pods", *WORKLOAD_FIELDS))
     image_gap = find_gap(*workloads, namespace=application.namespace, tolerate=NEWER_KINDS)
-    return find_exposure_gap(world.facts, application.namespace), image_gap
+    return find_exposure_gap(page_data.facts, application.namespace), image_gap
 
 
 def _link(page: str, address: str) -> str:
@@ -88,7 +90,7 @@ def list_filters(language: str) -> dict[str, Any]:
     }
 
     def format_amount(name: str, value: object) -> object:
-        if isinstance(value, Unread):
+        if isinstance(value, UnreadInProse):
             return value
         amount = value.total_seconds() if isinstance(value, timedelta) else value
         if not isinstance(amount, int | float):

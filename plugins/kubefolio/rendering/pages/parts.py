@@ -14,7 +14,7 @@ from kubefolio.model.applications import Application
 from kubefolio.support.language import tr, trn
 
 
-class Note(NamedTuple):
+class HeadedNote(NamedTuple):
     """A heading, and a sentence about it."""
 
     title: str

@@ -11,7 +11,7 @@ from kubefolio.facts.repository import UndeployedFolder
 from kubefolio.model.declared import list_undeployed
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import DATA, relative
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import name_first
 from kubefolio.support.language import tr, trn
 
@@ -66,13 +66,13 @@ def name_undeployed(folders: Sequence[UndeployedFolder]) -> str:
     return name_first([group.label for group in groups], _MAX_NAMED + _MAX_CONTENTS)
 
 
-def render_undeployed(world: World, page: str) -> Markup:
+def render_undeployed(page_data: PageData, page: str) -> Markup:
     """Return a notice with the folders that the owner may miss; empty without any.
 
     Those that Git leaves out on purpose would be a notice forever, so they're only in the whole list that it links to.
     """
-    folders = list_undeployed(world.facts)
-    has_whole_list = world.site.places.has(DATA)
+    folders = list_undeployed(page_data.facts)
+    has_whole_list = page_data.site.places.has(DATA)
     if has_whole_list:
         folders = tuple(folder for folder in folders if not (folder.is_set_aside or folder.is_excluded))
     if not folders:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from functools import partial
 
-from kubefolio.claims import Verdict
+from kubefolio.claims import ClaimResult
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.kinship import ALIASED
 from kubefolio.facts.measure_name import parse_measure_name
@@ -18,11 +18,11 @@ from kubefolio.model.software import describe, find_reworded
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, DELIVERY, RELIABILITY, relative
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, word_verdict
-from kubefolio.rendering.pages.base import World, find_kubernetes_version
+from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from kubefolio.rendering.portfolio.profile import Profile, Target
-from kubefolio.rendering.portfolio.projects import FindPage, Project, Status, read_status
+from kubefolio.rendering.portfolio.projects import FindPage, ProjectPage, Status, read_status
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, mark, tr, tr_known, trn
 
@@ -64,7 +64,7 @@ class Goal:
     taken: Measurement
     whole: str
     """The total that the number is a part of; empty if there is none."""
-    state: State
+    state: MarkedState
     target: str
     evidence: str
     trend: str
@@ -79,24 +79,24 @@ class Goal:
         return replace(self.taken, qualifier="", scope="", total=None)
 
 
-def list_goals(world: World, profile: Profile, page: str, find: FindPage) -> tuple[Goal, ...]:
+def list_goals(page_data: PageData, profile: Profile, page: str, find: FindPage) -> tuple[Goal, ...]:
     """Return the first targets that this cluster can measure, or once could."""
-    verdicts = {verdict.claim.measure: verdict for verdict in world.verdicts if verdict.claim.is_target}
+    verdicts = {verdict.claim.measure: verdict for verdict in page_data.verdicts if verdict.claim.is_target}
     goals = []
     for target in profile.targets:
         verdict = verdicts.get(target.measure) or verdicts.get(f"{profile.cluster}/{target.measure}")
         if verdict is None:
             continue
-        goal = _goal(world, target, verdict, page, find)
-        if not is_unavailable(goal.taken.value) or world.trends.has_record(goal.taken):
+        goal = _goal(page_data, target, verdict, page, find)
+        if not is_unavailable(goal.taken.value) or page_data.trends.has_record(goal.taken):
             goals.append(goal)
     return tuple(goals[:MAX_TARGETS])
 
 
-def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindPage) -> Goal:
+def _goal(page_data: PageData, target: Target, verdict: ClaimResult, page: str, find: FindPage) -> Goal:
     taken = verdict.taken
     assert taken  # noqa: S101  # a target has a measure
-    why, address = _explain(world, taken, expects_all=verdict.claim.expects_all)
+    why, address = _explain(page_data, taken, expects_all=verdict.claim.expects_all)
     explained = find(target.page) if target.page else None
     if explained and explained.title:
         why = why or explained.title
@@ -108,66 +108,68 @@ def _goal(world: World, target: Target, verdict: Verdict, page: str, find: FindP
         state=word_verdict(verdict),
         target=format_target(verdict, is_brief=True),
         evidence=evidence_of(verdict.claim.id, page),
-        trend=trend[0] if (trend := world.trends.find(taken)) else "",
+        trend=trend[0] if (trend := page_data.trends.find(taken)) else "",
         why=why,
         link=relative(page, address) if why else "",
     )
 
 
-def _explain(world: World, taken: Measurement, *, expects_all: bool) -> tuple[str, str]:
+def _explain(page_data: PageData, taken: Measurement, *, expects_all: bool) -> tuple[str, str]:
     """Return a short explanation of a number, or an empty text, and the URL of the page with details."""
     _, id_, application = parse_measure_name(taken.measure.id)
     if application:
         return "", ""
-    for objective in world.site.catalogue.objectives:
+    for objective in page_data.site.catalogue.objectives:
         if id_.startswith(f"{objective.id}.availability."):
-            window = attempt(partial(read_window, world.facts, objective, int(taken.measure.window.rstrip("d"))))
+            window = attempt(partial(read_window, page_data.facts, objective, int(taken.measure.window.rstrip("d"))))
             down = 0 if isinstance(window, Missing) else window.shown_down_min
             words = trn("{count} minute down", "{count} minutes down", down) if down else ""
-            return words, f"{world.root}{RELIABILITY}"
+            return words, f"{page_data.root}{RELIABILITY}"
     if id_ == "gitops.share":
-        unmanaged = world.measured.get("gitops.unmanaged", taken).value
+        unmanaged = page_data.measured.get("gitops.unmanaged", taken).value
         # What isn't managed through Git is part of the audit.
-        missed = unmanaged if isinstance(unmanaged, int) and world.site.shows_audit else 0
-        return _link_to_missed(world, missed, f"{world.root}{DELIVERY}")
+        missed = unmanaged if isinstance(unmanaged, int) and page_data.site.shows_audit else 0
+        return _link_to_missed(page_data, missed, f"{page_data.root}{DELIVERY}")
     total = taken.total
     if expects_all and total and isinstance(taken.value, int):  # such as "all nodes are ready"
         missed = max(0, total.value - taken.value) if isinstance(total.value, int) and not taken.gap else 0
         # Applications that are scaled to zero or suspended miss no target, but explain why the total looks too low.
-        stopped = _count_stopped(world, total) if total.measure.id == "applications.active" else 0
+        stopped = _count_stopped(page_data, total) if total.measure.id == "applications.active" else 0
         if stopped and not missed:
-            return trn("{count} more is stopped", "{count} more are stopped", stopped), f"{world.root}{APPLICATIONS}"
-        return _link_to_missed(world, missed, _find_list(world, taken, missed))
-    return "", f"{world.root}{APPLICATIONS}"
+            return trn(
+                "{count} more is stopped", "{count} more are stopped", stopped
+            ), f"{page_data.root}{APPLICATIONS}"
+        return _link_to_missed(page_data, missed, _find_list(page_data, taken, missed))
+    return "", f"{page_data.root}{APPLICATIONS}"
 
 
-def _count_stopped(world: World, active: Measurement) -> int:
+def _count_stopped(page_data: PageData, active: Measurement) -> int:
     """Return how many applications `applications.active` leaves out; 0 if that isn't known."""
     if active.measure.is_owners:  # the owner's measure of that name may count something else
         return 0
-    total = world.measured["applications.total"].value
+    total = page_data.measured["applications.total"].value
     return total - active.value if isinstance(total, int) and isinstance(active.value, int) else 0
 
 
-def _link_to_missed(world: World, missed: int, address: str) -> tuple[str, str]:
+def _link_to_missed(page_data: PageData, missed: int, address: str) -> tuple[str, str]:
     """Return the text and URL of a link to those that miss a target; no text if the site lacks that page."""
-    if missed and address and world.site.places.has(address):
+    if missed and address and page_data.site.places.has(address):
         return trn("The one that isn't", "The {count} that aren't", missed), address
     return "", address
 
 
-def _find_list(world: World, taken: Measurement, missed: int) -> str:
+def _find_list(page_data: PageData, taken: Measurement, missed: int) -> str:
     """Return the URL of the page that names all that a count leaves out; empty if none does."""
     id_ = "" if taken.measure.is_owners else parse_measure_name(taken.measure.id).id
     if id_ == "nodes.ready":
-        return f"{world.root}{ARCHITECTURE}"
-    active = [application for application in world.conditions if not is_switched_off(application)]
-    compared = (*world.conditions, *world.apart)
+        return f"{page_data.root}{ARCHITECTURE}"
+    active = [application for application in page_data.conditions if not is_switched_off(application)]
+    compared = (*page_data.conditions, *page_data.apart)
     listed = {
-        "applications.healthy": sum(application.health != "Healthy" for application in (*active, *world.apart)),
+        "applications.healthy": sum(application.health != "Healthy" for application in (*active, *page_data.apart)),
         "applications.synced": sum(application.sync not in ("", "Synced") for application in compared),
     }
-    return f"{world.root}{APPLICATIONS}" if listed.get(id_, 0) >= missed else ""
+    return f"{page_data.root}{APPLICATIONS}" if listed.get(id_, 0) >= missed else ""
 
 
 def count_goals(goals: tuple[Goal, ...]) -> str:
@@ -199,14 +201,14 @@ def count_goals(goals: tuple[Goal, ...]) -> str:
 class Card:
     """A project in a list."""
 
-    project: Project
+    project: ProjectPage
     link: str
     live: Status
     choices: list[tuple[str, str]]
     """Its decisions, each with the alternative."""
 
 
-def build_card(world: World, project: Project, page: str) -> Card:
+def build_card(page_data: PageData, project: ProjectPage, page: str) -> Card:
     """Return the card of a project, with links from the page at this URL."""
     choices = []
     for decision in project.front.decisions:
@@ -214,7 +216,7 @@ def build_card(world: World, project: Project, page: str) -> Card:
             chosen = _LINK.sub(r"\1", decision.chose)
             alternative = _LINK.sub(r"\1", decision.over)
             choices.append((chosen, alternative))
-    return Card(project, relative(page, project.address), read_status(world, project, page), choices)
+    return Card(project, relative(page, project.address), read_status(page_data, project, page), choices)
 
 
 @frozen
@@ -223,57 +225,57 @@ class Running:
 
     words: str
     name: str
-    state: State | None = None
+    state: MarkedState | None = None
     """Only set if it's unhealthy."""
     version: str = ""
     icon: str = ""
     """Only set if the icon isn't to be found by the name."""
 
 
-def list_apps(world: World, profile: Profile) -> tuple[Running, ...]:
+def list_apps(page_data: PageData, profile: Profile) -> tuple[Running, ...]:
     """Return the applications with an everyday name from the owner; by default, those for end users, aliases last."""
-    if isinstance(world.applications, Missing):
+    if isinstance(page_data.applications, Missing):
         return ()
     running = []
     if profile.everyday:
         for name, words in profile.everyday.items():
-            if found := world.find(name):
+            if found := page_data.find(name):
                 running.append(_running(*found[-1], words))
     else:
-        for application in sorted(world.conditions, key=lambda application: bool(ALIASED.search(application.name))):
+        for application in sorted(page_data.conditions, key=lambda application: bool(ALIASED.search(application.name))):
             if find_group(application) == "people" and not is_switched_off(application):
                 words = "" if isinstance(application.software, UnlistedSoftware) else describe(application.software)
-                running.append(_running(world, application, words))
+                running.append(_running(page_data, application, words))
     return tuple(running[:MAX_RUNNING])
 
 
-def _running(world: World, application: Application, words: str) -> Running:
-    state = world.conditions[application].state
+def _running(page_data: PageData, application: Application, words: str) -> Running:
+    state = page_data.conditions[application].state
     name = application.short_name
     if application.software and application.software.name:
         name = application.qualify(application.software.name)
     return Running(words or application.short_name, name, state if state.is_trouble else None, icon=application.icon)
 
 
-def list_platform(world: World) -> tuple[Running, ...]:
+def list_platform(page_data: PageData) -> tuple[Running, ...]:
     """Return the platform software with versions, from the operating system up."""
-    systems = [part for part in world.stack if part.layer == SYSTEM]
+    systems = [part for part in page_data.stack if part.layer == SYSTEM]
     running = [Running(tr_known(SYSTEM), system.name, version=system.version) for system in systems]
-    version = find_kubernetes_version(world)
+    version = find_kubernetes_version(page_data)
     if not isinstance(version.value, Missing):
         running.append(Running("Kubernetes", "Kubernetes", version=version.text))
-    by_id = {part.software.id: part for part in world.stack if part.software}
+    by_id = {part.software.id: part for part in page_data.stack if part.software}
     for software_id in PLATFORM:
         part = by_id.get(software_id)
         if part:
-            reworded = find_reworded(software_id, world.facts)
+            reworded = find_reworded(software_id, page_data.facts)
             icon = reworded.icon if reworded else ""
             running.append(Running(describe(part.software), part.name, version=part.version, icon=icon))
     return tuple(running[:MAX_RUNNING])
 
 
 @frozen
-class Note:
+class BlogPost:
     """A blog post."""
 
     title: str

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from kubefolio.rendering.components.encode import encode, fill
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.incident_events import (
     LEAST,
     Outages,
@@ -23,7 +23,7 @@ DAY_WIDTH = 20
 _BAR = '<rect class="{}" x="{}" y="44" width="13" height="72" rx="2"/>'
 
 
-class Span(NamedTuple):
+class OutageSpan(NamedTuple):
     """The place of an outage in its chart."""
 
     start_percent: int
@@ -34,7 +34,7 @@ class Span(NamedTuple):
 class OutageChart:
     """When each service was down."""
 
-    bars: tuple[tuple[str, list[Span]], ...]
+    bars: tuple[tuple[str, list[OutageSpan]], ...]
     """Each service's title, with its outages."""
     first: str
     last: str
@@ -45,21 +45,21 @@ def chart_outages(outages: Outages) -> OutageChart:
     """Return the chart of at least one outage."""
     first = min(outage.start for _, outage in outages) - AROUND
     last = max(outage.end for _, outage in outages) + AROUND
-    bars = defaultdict[str, list[Span]](list)
+    bars = defaultdict[str, list[OutageSpan]](list)
     phrases = []
     for objective, outage in outages:
         start_percent = round((outage.start - first) / (last - first) * 100)
         width_percent = round((outage.end - outage.start) / (last - first) * 100)
-        bars[tr_known(objective.title)].append(Span(start_percent, max(1, width_percent)))
+        bars[tr_known(objective.title)].append(OutageSpan(start_percent, max(1, width_percent)))
         phrases.append(tr("down from {start} to {end}", start=f"{outage.start:%H:%M}", end=f"{outage.end:%H:%M}"))
     words = "; ".join(dict.fromkeys(phrases))
     return OutageChart(tuple(bars.items()), f"{first:%H:%M}", f"{last:%H:%M} UTC", words[:1].upper() + words[1:])
 
 
-def draw_bars(world: World) -> Markup:
+def draw_bars(page_data: PageData) -> Markup:
     """Return a chart of the last 30 full days of the first measured availability; empty if there is none."""
-    objectives = world.site.catalogue.objectives
-    days = world.days_of(objectives[0])[-31:-1] if objectives else ()
+    objectives = page_data.site.catalogue.objectives
+    days = page_data.days_of(objectives[0])[-31:-1] if objectives else ()
     if not days:
         return Markup()
     shapes = []

@@ -12,7 +12,7 @@ from kubefolio.facts.past.history import History
 from kubefolio.measures.availability import Objective, Outage
 from kubefolio.measures.base import describe_minutes
 from kubefolio.model.applications import Application
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.delivery.changes import shorten
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import current_language, tr, tr_known, trn
@@ -41,22 +41,22 @@ class Event:
     source: str
 
 
-def find_outages(world: World, day: date) -> Outages:
+def find_outages(page_data: PageData, day: date) -> Outages:
     """Return the outages that began on a day and whose minutes are known."""
     outages = []
-    for objective in world.site.catalogue.objectives:
-        for outage in world.outages_of(objective):
+    for objective in page_data.site.catalogue.objectives:
+        for outage in page_data.outages_of(objective):
             began_that_day = outage.start.date() == day
             if began_that_day and outage.is_measured and not outage.is_estimate:
                 outages.append((objective, outage))
     return tuple(sorted(outages, key=lambda pair: pair[1].start))
 
 
-def list_down(world: World, day: date) -> list[tuple[Objective, int]]:
+def list_down(page_data: PageData, day: date) -> list[tuple[Objective, int]]:
     """Return what was down on a day, with the minutes."""
     down = []
-    for objective in world.site.catalogue.objectives:
-        for recorded in world.days_of(objective):
+    for objective in page_data.site.catalogue.objectives:
+        for recorded in page_data.days_of(objective):
             was_down = recorded.down_min >= LEAST and not recorded.is_doubtful
             if was_down and recorded.date == day:
                 down.append((objective, round(recorded.down_min)))
@@ -73,12 +73,12 @@ def format_minutes(minutes: int) -> str:
     return trn("{count} minute", "{count} minutes", minutes)
 
 
-def list_events(world: World, outages: Outages, day: date) -> list[Event]:
+def list_events(page_data: PageData, outages: Outages, day: date) -> list[Event]:
     """Return everything that was recorded around the outages of a day."""
     return [
-        *_list_outages(outages, list_down(world, day), day),
-        *_list_upgrades(world.site.past, day),
-        *_list_deliveries(world, outages, day),
+        *_list_outages(outages, list_down(page_data, day), day),
+        *_list_upgrades(page_data.site.past, day),
+        *_list_deliveries(page_data, outages, day),
     ]
 
 
@@ -119,12 +119,12 @@ def _list_upgrades(states: History, day: date) -> Iterator[Event]:
         yield Event(_midnight(after[0].at), tr("Running: {versions}.", versions=new), "Kubernetes")
 
 
-def _list_deliveries(world: World, outages: Outages, day: date) -> Iterator[Event]:
+def _list_deliveries(page_data: PageData, outages: Outages, day: date) -> Iterator[Event]:
     """Yield commits and deployments from some hours before the outage until its end."""
     start = outages[0][1].start if outages else _midnight(day)
     end = max((outage.end for _, outage in outages), default=start + timedelta(days=1))
     applications_by_step = defaultdict[tuple[datetime, str, str], list[str]](list)
-    for application in world.with_apart:
+    for application in page_data.with_apart:
         for at, revision, source in _list_steps(application):
             if start - BEFORE <= at < end:
                 applications_by_step[at, shorten(revision), source].append(application.short_name)

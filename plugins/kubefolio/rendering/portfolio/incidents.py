@@ -21,9 +21,9 @@ from kubefolio.measures.base import describe_minutes
 from kubefolio.measures.part_and_total import split_total
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import relative
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import render_measure, state_of_verdict, word_verdict
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.incident_charts import OutageChart, chart_outages
 from kubefolio.rendering.portfolio.incident_events import (
     Event,
@@ -46,7 +46,7 @@ from kubefolio.support.yaml_nodes import child, line_of
 _ONLY_TIME = re.compile(r"\d\d?:")
 
 
-class Entry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+class TimelineEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """An entry that the owner wrote in the timeline."""
 
     said: str
@@ -80,7 +80,7 @@ class Front(msgspec.Struct, frozen=True):
     title: str = ""
     summary: str = ""
     """One or two sentences for the home page."""
-    timeline: tuple[Entry, ...] = ()
+    timeline: tuple[TimelineEntry, ...] = ()
     promises: tuple[Promise, ...] = ()
 
 
@@ -108,7 +108,7 @@ def parse_incident(file: str, address: str, front: Mapping[str, Any], node: yaml
     return Incident(file, address, day, msgspec.structs.replace(parsed, timeline=timeline))
 
 
-def _read_times(timeline: tuple[Entry, ...], day: date, node: yaml.Node | None) -> tuple[Entry, ...]:
+def _read_times(timeline: tuple[TimelineEntry, ...], day: date, node: yaml.Node | None) -> tuple[TimelineEntry, ...]:
     """Return a timeline with its times in UTC. A time without a date is on the incident's day."""
     entries = list(timeline)
     mistakes = []
@@ -146,7 +146,7 @@ class TimelineRow:
 class FollowUp(NamedTuple):
     """Whether a promise was kept."""
 
-    state: State
+    state: MarkedState
     proof: Markup
     what: str
 
@@ -173,11 +173,11 @@ class IncidentView:
     done: list[FollowUp]
 
 
-def build_view(world: World, incident: Incident, front: Front) -> IncidentView:
+def build_view(page_data: PageData, incident: Incident, front: Front) -> IncidentView:
     """Return the recorded data of an incident, merged with its front matter, whose texts are HTML."""
-    outages = find_outages(world, incident.day)
-    down = list_down(world, incident.day)
-    events = list_events(world, outages, incident.day)
+    outages = find_outages(page_data, incident.day)
+    down = list_down(page_data, incident.day)
+    events = list_events(page_data, outages, incident.day)
     when = say_day(incident.day)
     if outages:
         _, first_outage = outages[0]
@@ -185,10 +185,10 @@ def build_view(world: World, incident: Incident, front: Front) -> IncidentView:
     return IncidentView(
         when=when,
         down=_summarise(down),
-        budget=_format_budget(world, down[0][0], incident.day) if down else "",
+        budget=_format_budget(page_data, down[0][0], incident.day) if down else "",
         picture=chart_outages(outages) if outages else None,
         rows=list(_list_rows(front.timeline, events, outages)),
-        done=[_judge(world, promise, incident.address) for promise in front.promises],
+        done=[_judge(page_data, promise, incident.address) for promise in front.promises],
     )
 
 
@@ -210,11 +210,11 @@ def say_day(day: date, *, weekday: bool = True) -> str:
     return f"{current_language().locale.days['format']['wide'][day.weekday()].capitalize()} {text}" if weekday else text
 
 
-def _format_budget(world: World, objective: Objective, day: date) -> str:
+def _format_budget(page_data: PageData, objective: Objective, day: date) -> str:
     """Return the downtime and the error budget of the last 30 days; empty if the incident is older."""
-    if objective.id in world.site.untargeted:
+    if objective.id in page_data.site.untargeted:
         return ""
-    window = attempt(lambda: read_window(world.facts, objective, 30))
+    window = attempt(lambda: read_window(page_data.facts, objective, 30))
     if isinstance(window, Missing) or day < (window.end - timedelta(days=window.days)).date():
         return ""
     used = format_minutes(round(window.down_min))
@@ -222,7 +222,7 @@ def _format_budget(world: World, objective: Objective, day: date) -> str:
     return tr("{minutes} down, {allowed} allowed", minutes=used, allowed=allowed)
 
 
-def _list_rows(said: Iterable[Entry], seen: list[Event], outages: Outages) -> Iterator[TimelineRow]:
+def _list_rows(said: Iterable[TimelineEntry], seen: list[Event], outages: Outages) -> Iterator[TimelineRow]:
     """Yield recorded events and the owner's entries in order of time; those of the same minute share a row."""
     texts: dict[tuple[datetime, int], tuple[str, str]] = {}
     last = datetime.min.replace(tzinfo=UTC)
@@ -253,15 +253,15 @@ def _label(at: datetime, before: date | None) -> str:
     return ", ".join(filter(None, (day, time)))
 
 
-def _judge(world: World, promise: Promise, page: str) -> FollowUp:
+def _judge(page_data: PageData, promise: Promise, page: str) -> FollowUp:
     """Return whether a follow-up is done, and the evidence: its measure, or the owner's word.
 
     Raises:
         LedgerError: there's no such measure, or its target is invalid.
     """
     if not promise.measure:
-        return FollowUp(State(tr("Done"), "good"), encode(tr("My word, no check")), promise.what)
-    targets = (claim for claim in world.ledger.claims if claim.is_target)
+        return FollowUp(MarkedState(tr("Done"), "good"), encode(tr("My word, no check")), promise.what)
+    targets = (claim for claim in page_data.ledger.claims if claim.is_target)
     site_wide = next((claim for claim in targets if promise.measure in (claim.measure, claim.names[0])), None)
     measure = promise.measure
     expect = assume_minimum(promise.target)
@@ -269,23 +269,23 @@ def _judge(world: World, promise: Promise, page: str) -> FollowUp:
         measure = site_wide.measure  # with its total
         expect = site_wide.expect
     part, _ = split_total(measure)
-    if not expect and part in world.measured:  # the site's target was removed
-        proof = render_measure(world.measured[part], page)
+    if not expect and part in page_data.measured:  # the site's target was removed
+        proof = render_measure(page_data.measured[part], page)
         return FollowUp(state_of_verdict("cannot-tell"), proof, promise.what)
     claim = Claim(promise.measure, promise.what, Place(page, 1), measure, expect, is_target=not promise.target)
-    (verdict,) = check_claims(Ledger((claim,)), world.measured)
+    (verdict,) = check_claims(Ledger((claim,)), page_data.measured)
     assert verdict.taken  # noqa: S101  # it has a measure
     title = site_wide.says if site_wide else tr_known(verdict.taken.measure.title)
-    words = {"holds": State(tr("Done"), "good"), "fails": State(tr("Not yet"), "warn")}
+    words = {"holds": MarkedState(tr("Done"), "good"), "fails": MarkedState(tr("Not yet"), "warn")}
     state = word_verdict(verdict) if verdict.is_so_far else words.get(verdict.outcome, state_of_verdict("cannot-tell"))
     proof = fill("{}: {}", encode(title), render_measure(verdict.taken, page))
     return FollowUp(state, proof, promise.what)
 
 
-def list_all(world: World, written: tuple[Incident, ...], page: str) -> tuple[IncidentLink, ...]:
+def list_all(page_data: PageData, written: tuple[Incident, ...], page: str) -> tuple[IncidentLink, ...]:
     """Return incidents as links from a page."""
     links = []
     for incident in written:
-        minutes = _format_longest(list_down(world, incident.day))
+        minutes = _format_longest(list_down(page_data, incident.day))
         links.append(IncidentLink(incident.day, incident.front.title, relative(page, incident.address), minutes))
     return tuple(links)

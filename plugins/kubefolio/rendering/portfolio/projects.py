@@ -12,9 +12,9 @@ import yaml
 from kubefolio.facts.base import Missing
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import relative
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.version import label_version
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.conversion import convert
 from kubefolio.support.errors import PageError
 from kubefolio.support.front_matter import find_misspelt
@@ -70,7 +70,7 @@ class Front(msgspec.Struct, frozen=True):
 
 
 @frozen
-class Project:
+class ProjectPage:
     """A project page."""
 
     file: str
@@ -84,9 +84,9 @@ class Project:
         return self.front.summary or self.front.description
 
 
-def parse_project(file: str, address: str, front: Mapping[str, Any], node: yaml.Node | None = None) -> Project:
+def parse_project(file: str, address: str, front: Mapping[str, Any], node: yaml.Node | None = None) -> ProjectPage:
     """Return a project from its page's front matter; raise a PageError with the file if that has a mistake."""
-    return Project(file, address, parse_front(file, front, Front, node))
+    return ProjectPage(file, address, parse_front(file, front, Front, node))
 
 
 def parse_front(file: str, front: Mapping[str, Any], kind: type[T], node: yaml.Node | None = None) -> T:
@@ -124,7 +124,7 @@ class Part:
 
     name: str
     link: str
-    health: State
+    health: MarkedState
     version: str
 
 
@@ -137,7 +137,7 @@ class Status:
     """Whether a name wasn't found. Such names aren't counted: without the alias key, they may be hidden ones."""
 
     @property
-    def state(self) -> State | Missing:
+    def state(self) -> MarkedState | Missing:
         if isinstance(self.parts, Missing):
             return self.parts
         if not self.parts:
@@ -145,7 +145,7 @@ class Status:
         first = self.parts[0].health
         if first.tone == "quiet" and all(part.health == first for part in self.parts):
             # "0 of 2 healthy" would be a verdict on what's unknown or stopped.
-            return State(tr("Not known")) if self.is_partial else first
+            return MarkedState(tr("Not known")) if self.is_partial else first
         good = sum(part.health.tone == "good" for part in self.parts)
         tones = {part.health.tone for part in self.parts}
         tone = next(tone for tone in ("bad", "warn", "quiet", "good") if tone in tones)
@@ -154,25 +154,25 @@ class Status:
             "{good} of {count} application healthy", "{good} of {count} applications healthy", whole, good=good
         )
         if self.is_partial:
-            return State(tr("{state}, others not known", state=text), "quiet" if tone == "good" else tone)
-        return State(text, tone)
+            return MarkedState(tr("{state}, others not known", state=text), "quiet" if tone == "good" else tone)
+        return MarkedState(text, tone)
 
     @property
-    def trouble(self) -> State | None:
+    def trouble(self) -> MarkedState | None:
         """Return the state if something is wrong, else None."""
-        return self.state if isinstance(self.state, State) and self.state.is_trouble else None
+        return self.state if isinstance(self.state, MarkedState) and self.state.is_trouble else None
 
 
-def read_status(world: World, project: Project, page: str) -> Status:
+def read_status(page_data: PageData, project: ProjectPage, page: str) -> Status:
     """Return the live state of a project's applications, with links from the page at this URL."""
     names = project.front.applications
-    if names and isinstance(world.applications, Missing):
-        return Status(world.applications)
-    homes = {application: home for name in names for home, application in world.find(name)}
+    if names and isinstance(page_data.applications, Missing):
+        return Status(page_data.applications)
+    homes = {application: home for name in names for home, application in page_data.find(name)}
     parts = []
     for application, home in homes.items():
         link = relative(page, home.application_pages[application])
         state = home.conditions[application].state
         parts.append(Part(application.short_name, link, state, label_version(application)))
-    is_partial = not all(is_hidden(name) or world.find(name) for name in names)
+    is_partial = not all(is_hidden(name) or page_data.find(name) for name in names)
     return Status(tuple(parts), is_partial)

@@ -35,13 +35,13 @@ def draw_cards(portfolio: Portfolio) -> Iterator[tuple[str, bytes]]:
 
     foot = (portfolio.site_url or portfolio.site_name).split("://")[-1].rstrip("/")
     profile = portfolio.profile
-    world = portfolio.world
-    applications = world.all_applications if isinstance(world.all_applications, tuple) else ()
-    site = world.site
-    places = place_applications(applications, has_cluster=world.has_cluster)
+    page_data = portfolio.page_data
+    applications = page_data.all_applications if isinstance(page_data.all_applications, tuple) else ()
+    site = page_data.site
+    places = place_applications(applications, has_cluster=page_data.has_cluster)
     zones: Zones = tuple((zone, len(place.members), name_place(site, zone, place)) for zone, place in places.items())
     amounts = tuple(format_applications(count) for _, count, _ in zones)
-    runs = f"{format_applications(len(applications), is_partial=world.may_have_more)}." if zones else ""
+    runs = f"{format_applications(len(applications), is_partial=page_data.may_have_more)}." if zones else ""
     text = f"{profile.says or profile.lead} {runs}"
     with keep_results("cards", portfolio.site_name, site.language) as results:
         yield f"{CARDS}home.png", results.recall(draw_card, profile.role, portfolio.name, text, foot, zones, amounts)
@@ -152,8 +152,8 @@ def build_feed(portfolio: Portfolio) -> str:
     root = portfolio.site_url
     if not root:
         return ""
-    delivery = portfolio.world.site.places.find(f"{portfolio.world.root}{DELIVERY}")
-    newest_first = entries_of_changes(portfolio.world.site.past, f"{root}{delivery}")
+    delivery = portfolio.page_data.site.places.find(f"{portfolio.page_data.root}{DELIVERY}")
+    newest_first = entries_of_changes(portfolio.page_data.site.past, f"{root}{delivery}")
     entries = list(islice(newest_first, MAX_ENTRIES))
     for note in portfolio.list_notes():
         url = f"{root}{note.address}"
@@ -202,7 +202,7 @@ LLMS = "llms.txt"
 
 
 @frozen
-class Entry:
+class SitePage:
     """A page of the site."""
 
     section: str
@@ -212,17 +212,17 @@ class Entry:
     url: str
 
 
-def build_llms(portfolio: Portfolio, description: str, entries: Iterable[Entry]) -> str:
+def build_llms(portfolio: Portfolio, description: str, entries: Iterable[SitePage]) -> str:
     """Return what the site is about for programs: its pages, its projects and its incidents."""
     root = portfolio.site_url or "/"
     listed = list(entries)
     for section, pages in ((tr("Projects"), portfolio.projects), (tr("Incidents"), portfolio.incidents)):
-        listed += [Entry(section, page.front.title, page.front.summary, f"{root}{page.address}") for page in pages]
+        listed += [SitePage(section, page.front.title, page.front.summary, f"{root}{page.address}") for page in pages]
     summary = portfolio.profile.lead or description or portfolio.site_name
     return render_llms(portfolio.name, summary, tuple(listed))
 
 
-def render_llms(name: str, summary: str, entries: tuple[Entry, ...]) -> str:
+def render_llms(name: str, summary: str, entries: tuple[SitePage, ...]) -> str:
     sections = dict.fromkeys(entry.section or tr("Pages") for entry in entries)
     lines = [f"# {_line(name)}", "", f"> {_line(summary)}"]
     for section in sections:
@@ -231,7 +231,7 @@ def render_llms(name: str, summary: str, entries: tuple[Entry, ...]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _entry(entry: Entry) -> str:
+def _entry(entry: SitePage) -> str:
     text = f"- [{_line(entry.title)}]({entry.url})"
     return f"{text}: {_line(entry.description)}" if entry.description else text
 

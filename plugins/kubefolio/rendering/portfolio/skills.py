@@ -10,7 +10,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.model.software import our_software, plain
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.components.verdict import render_measure
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, PageLink
 from kubefolio.rendering.portfolio.track_record import describe_dates
 from kubefolio.support.conversion import convert
@@ -58,7 +58,7 @@ class Evidence:
 
 
 @frozen
-class Entry:
+class SkillEntry:
     """A skill or an outcome, ready to print."""
 
     title: str
@@ -68,20 +68,20 @@ class Entry:
     level: str = ""
 
 
-def list_skills(world: World, written: object, page: str, find_page: FindPage) -> Iterator[Entry]:
+def list_skills(page_data: PageData, written: object, page: str, find_page: FindPage) -> Iterator[SkillEntry]:
     """Yield the `skills` of the page at this URL, with the version in which each technology runs."""
-    dates = describe_dates(world)
+    dates = describe_dates(page_data)
     for skill in _parse(written, "skills", tuple[Skill, ...]):
-        technologies = (_find_technology(world, name, page) for name in skill.technologies)
+        technologies = (_find_technology(page_data, name, page) for name in skill.technologies)
         evidence = tuple(replace(each, dates=dates.get(_identify(each.name), "")) for each in technologies)
-        yield Entry(skill.domain, skill.text, evidence, _link_pages(skill.pages, page, find_page), skill.level)
+        yield SkillEntry(skill.domain, skill.text, evidence, _link_pages(skill.pages, page, find_page), skill.level)
 
 
-def list_outcomes(world: World, written: object, page: str, find_page: FindPage) -> Iterator[Entry]:
+def list_outcomes(page_data: PageData, written: object, page: str, find_page: FindPage) -> Iterator[SkillEntry]:
     """Yield the `outcomes` of the page at this URL, with the values of their measures."""
     for outcome in _parse(written, "outcomes", tuple[Outcome, ...]):
-        evidence = tuple(_find_measure(world, name, page) for name in outcome.measures)
-        yield Entry(outcome.title, outcome.text, evidence, _link_pages(outcome.pages, page, find_page))
+        evidence = tuple(_find_measure(page_data, name, page) for name in outcome.measures)
+        yield SkillEntry(outcome.title, outcome.text, evidence, _link_pages(outcome.pages, page, find_page))
 
 
 def _parse(written: object, key: str, kind: type[T]) -> T:
@@ -100,25 +100,25 @@ def _identify(technology: str) -> str:
     return software.id if software else ""
 
 
-def _find_technology(world: World, name: str, page: str) -> Evidence:
+def _find_technology(page_data: PageData, name: str, page: str) -> Evidence:
     """Return what runs under this name."""
     wanted = _normalise(name)
     if wanted == "kubernetes":
-        return Evidence(name, ", ".join(version.git_version for version in seen(world.facts.version)))
-    if wanted == "helm" and (count := sum(bool(application.charts) for application in world.conditions)):
+        return Evidence(name, ", ".join(version.git_version for version in seen(page_data.facts.version)))
+    if wanted == "helm" and (count := sum(bool(application.charts) for application in page_data.conditions)):
         return Evidence(name, trn("{count} application", "{count} applications", count))
-    versions = {plain(part.name): part.version for part in world.stack}
-    for application, address in world.application_pages.items():
+    versions = {plain(part.name): part.version for part in page_data.stack}
+    for application, address in page_data.application_pages.items():
         software = application.software
         if wanted in map(plain, application.names) or (software and wanted == plain(software.name)):
             return Evidence(name, versions.get(wanted) or application.version, relative(page, address))
     return Evidence(name, versions.get(wanted, ""))
 
 
-def _find_measure(world: World, name: str, page: str) -> Evidence:
-    if name not in world.measured:
-        raise PageError(f"front matter: {suggest('measure', name, world.measured)}")
-    measurement = world.measured[name]
+def _find_measure(page_data: PageData, name: str, page: str) -> Evidence:
+    if name not in page_data.measured:
+        raise PageError(f"front matter: {suggest('measure', name, page_data.measured)}")
+    measurement = page_data.measured[name]
     return Evidence(tr_known(measurement.measure.title), render_measure(measurement, page))
 
 

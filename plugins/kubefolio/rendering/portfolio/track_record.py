@@ -25,7 +25,7 @@ from kubefolio.model.layers import LAYER_OF
 from kubefolio.model.software import our_software, plain
 from kubefolio.model.track_record import Bar, Versions, find_track_record, list_bars
 from kubefolio.rendering.diagram.software import name_software
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.portfolio.home import capitalise, spell
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import month, tr, tr_known, trn
@@ -82,16 +82,16 @@ class _Chart:
         return [sentence for sentence, applies in is_drawn.items() if applies]
 
 
-def _index_bars(world: World) -> dict[str, Bar]:
+def _index_bars(page_data: PageData) -> dict[str, Bar]:
     """Return the bars by software ID."""
-    record = find_track_record(world.facts)
+    record = find_track_record(page_data.facts)
     return {bar.software: bar for bar in list_bars(record)} if record else {}
 
 
-def build_chart(world: World) -> _Chart | None:
+def build_chart(page_data: PageData) -> _Chart | None:
     """Return the chart of the site's track record; None if no bar began before the last commit's month."""
-    record = find_track_record(world.facts)
-    bars = _index_bars(world).values()
+    record = find_track_record(page_data.facts)
+    bars = _index_bars(page_data).values()
     if record is None or not bars:
         return None
     first = min(bar.runs[0][0] for bar in bars)
@@ -140,11 +140,11 @@ def _count_months(day: date) -> int:
     return 12 * day.year + day.month - 1
 
 
-def describe_dates(world: World) -> dict[str, str]:
+def describe_dates(page_data: PageData) -> dict[str, str]:
     """Return when each component was in Git, like `In Git since Jan 2024`, by its ID in the software catalogue."""
-    record = find_track_record(world.facts)
+    record = find_track_record(page_data.facts)
     dates = {}
-    for software, bar in _index_bars(world).items():
+    for software, bar in _index_bars(page_data).items():
         if record and bar.is_current:
             dates[software] = _mention_gaps(tr("In Git since {month}", month=_say_start(bar, record)), bar)
         else:

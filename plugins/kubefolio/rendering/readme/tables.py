@@ -24,7 +24,7 @@ from kubefolio.rendering.components.hardware import list_devices
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.diagram.text import write_mermaid
 from kubefolio.rendering.diagram.views import draw_diagram
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.readme.regions import Request
 from kubefolio.rendering.reference.shown import list_titles, open_lists
 from kubefolio.rendering.reference.wording import drop_repeats, word_line
@@ -49,7 +49,7 @@ _TITLES = {
 }
 
 
-def render_table(world: World, request: Request) -> str:
+def render_table(page_data: PageData, request: Request) -> str:
     """Return the Markdown of a region from public facts; raise NotReadError if they lack what it needs."""
     renderers = {
         "applications": _applications,
@@ -59,18 +59,18 @@ def render_table(world: World, request: Request) -> str:
         "diagram": _diagram,
         **dict.fromkeys(LISTINGS, _reference_list),
     }
-    table = renderers[request.table](world, request)
-    if request.table in ("nodes", "hardware") or not world.is_partly_read:
+    table = renderers[request.table](page_data, request)
+    if request.table in ("nodes", "hardware") or not page_data.is_partly_read:
         return table
     note = tr("This may be incomplete: a part of the repository wasn't read.")
     return f"{table}\n\n{note}"
 
 
-def _applications(world: World, request: Request) -> str:
+def _applications(page_data: PageData, request: Request) -> str:
     rows = []
     unnamed = 0
-    for application in _list_wanted(world, request):
-        if _is_private(world, application):
+    for application in _list_wanted(page_data, request):
+        if _is_private(page_data, application):
             unnamed += 1
             continue
         rows.append(
@@ -89,17 +89,17 @@ def _applications(world: World, request: Request) -> str:
     return f"{table}\n\n{note}"
 
 
-def _platform(world: World, request: Request) -> str:
+def _platform(page_data: PageData, request: Request) -> str:
     versions: dict[tuple[str, str, str], set[str]] = defaultdict(set)
-    for application in _list_wanted(world, request):
+    for application in _list_wanted(page_data, request):
         software = application.software
-        if software and software.group != "people" and not _is_private(world, application):
+        if software and software.group != "people" and not _is_private(page_data, application):
             key = (GROUPS[software.group], software.name or software.id, describe(software))
             versions[key].add(_describe_version(application))
-    for server in seen(world.facts.version):
+    for server in seen(page_data.facts.version):
         if not request.excludes(KUBERNETES):
             versions[KUBERNETES, KUBERNETES, ""].add(if_public(server.git_version))
-    for part in world.stack:
+    for part in page_data.stack:
         if not part.software and if_public(part.name) and not request.excludes(part.name):  # what nodes report
             versions[part.layer, part.name, ""].add(if_public(part.version))
     rows = []
@@ -109,11 +109,11 @@ def _platform(world: World, request: Request) -> str:
     return _format_table(rows, request)
 
 
-def _nodes(world: World, request: Request) -> str:
-    if not world.has_cluster:
+def _nodes(page_data: PageData, request: Request) -> str:
+    if not page_data.has_cluster:
         advice = "Git doesn't list nodes. Add --from with a context or a snapshot, or use the table 'hardware'"
         raise NotReadError(Missing(advice, "not-configured"))
-    _check_complete(world, "nodes.total")
+    _check_complete(page_data, "nodes.total")
     rows = [
         {
             "role": tr("Control plane") if node.is_control_plane else tr("Worker"),
@@ -122,15 +122,15 @@ def _nodes(world: World, request: Request) -> str:
             "memory": _format_amount(node.capacity.memory_bytes, "bytes"),
             "system": if_public(node.os_image),
         }
-        for node in world.facts.nodes.known
+        for node in page_data.facts.nodes.known
         if not request.excludes(node.name)
     ]
     rows.sort(key=lambda row: tuple(row.values()))
     return _format_table(rows, request)
 
 
-def _hardware(world: World, request: Request) -> str:
-    devices = list_devices(world.site.hardware, world.site.cluster)
+def _hardware(page_data: PageData, request: Request) -> str:
+    devices = list_devices(page_data.site.hardware, page_data.site.cluster)
     if not devices:
         raise NotReadError(Missing("there's none yet. List it under 'hardware' in mkdocs.yml", "not-configured"))
     rows = [device._asdict() for device in devices if not request.excludes(device.name)]
@@ -138,15 +138,15 @@ def _hardware(world: World, request: Request) -> str:
     return f"{_format_table(rows, request)}\n\n{note}"
 
 
-def _diagram(world: World, request: Request) -> str:
+def _diagram(page_data: PageData, request: Request) -> str:
     if request.view != "nodes":
-        _check_applications(world)
-    return f"```mermaid\n{write_mermaid(draw_diagram(world, request.view, request.applications))}\n```"
+        _check_applications(page_data)
+    return f"```mermaid\n{write_mermaid(draw_diagram(page_data, request.view, request.applications))}\n```"
 
 
-def _reference_list(world: World, request: Request) -> str:
+def _reference_list(page_data: PageData, request: Request) -> str:
     """Return one of the reference lists, without the rows and lines that have an alias."""
-    lists = open_lists(world)
+    lists = open_lists(page_data)
     table = lists.tables.get(request.table)
     if table is None:
         raise NotReadError(Missing("this list isn't public. Add 'reference: publish' to public.yml", "withheld"))
@@ -155,7 +155,7 @@ def _reference_list(world: World, request: Request) -> str:
     for row in table.rows:
         owners = sorted(application.name for application in lists.find_applications(row.applications))
         lines = {
-            key: [word_line(line, world.site) for line in drop_repeats(cell)]
+            key: [word_line(line, page_data.site) for line in drop_repeats(cell)]
             for key, cell in zip(table.columns, row.cells, strict=True)
         }
         name = " ".join(lines[table.columns[0]])
@@ -170,16 +170,16 @@ def _reference_list(world: World, request: Request) -> str:
     return f"{markdown}\n\n{_escape(notes)}"
 
 
-def _check_applications(world: World) -> None:
-    if not need(world.all_applications):
+def _check_applications(page_data: PageData) -> None:
+    if not need(page_data.all_applications):
         raise NotReadError(Missing("no applications were found. Name your GitOps repository with --from", "absent"))
 
 
-def _list_wanted(world: World, request: Request) -> list[Application]:
-    _check_complete(world, "applications.total")
-    _check_applications(world)
+def _list_wanted(page_data: PageData, request: Request) -> list[Application]:
+    _check_complete(page_data, "applications.total")
+    _check_applications(page_data)
     wanted = []
-    for application in need(world.all_applications):
+    for application in need(page_data.all_applications):
         names = [*application.names, application.namespace, *application.former_names]
         if software := application.software:
             names += [software.name, f"group:{software.group}"]
@@ -188,14 +188,14 @@ def _list_wanted(world: World, request: Request) -> list[Application]:
     return wanted
 
 
-def _check_complete(world: World, measure: str) -> None:
-    gap = world.measured[measure].gap
+def _check_complete(page_data: PageData, measure: str) -> None:
+    gap = page_data.measured[measure].gap
     if gap and gap != PARTLY_READ:  # `render_table` adds a note for that one
         raise NotReadError(gap)
 
 
-def _is_private(world: World, application: Application) -> bool:
-    return application in world.hidden or not if_public(application.name)
+def _is_private(page_data: PageData, application: Application) -> bool:
+    return application in page_data.hidden or not if_public(application.name)
 
 
 def _describe_version(application: Application) -> str:

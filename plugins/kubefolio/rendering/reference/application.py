@@ -14,7 +14,7 @@ from kubefolio.rendering.components.encode import encode, fill, finalize
 from kubefolio.rendering.components.links import relative
 from kubefolio.rendering.pages.application.delivery import describe_version
 from kubefolio.rendering.pages.application.source import list_source_facts
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import format_chart, format_more
 from kubefolio.rendering.pages.search_terms import list_namespaces
 from kubefolio.rendering.reference.shown import has_lists, list_public_hosts, open_lists
@@ -25,25 +25,25 @@ from kubefolio.support.language import tr, tr_known
 _MAX_URLS = 3
 
 
-def render_place(world: World, application: Application, *, linked_from: str | None = None) -> Markup:
+def render_place(page_data: PageData, application: Application, *, linked_from: str | None = None) -> Markup:
     """Return an application's URLs, namespace, version and folder in Git; for another page, with a link to its own."""
     entries = []
     if linked_from is not None:
-        link = relative(linked_from, world.application_pages[application])
+        link = relative(linked_from, page_data.application_pages[application])
         entries.append(
             _render_entry(tr("Application"), fill('<a href="{}">{}</a>', link, encode(application.short_name)))
         )
-    if links := _list_links(world, application):
+    if links := _list_links(page_data, application):
         entries.append(_render_entry(tr("URL"), *links, is_guess=has_guessed_exposure(application)))
-    namespaces = [name for name in list_namespaces(application) if world.site.is_private or if_public(name)]
+    namespaces = [name for name in list_namespaces(application) if page_data.site.is_private or if_public(name)]
     if namespaces:
         entries.append(_render_entry(tr("Namespace"), ", ".join(namespaces)))
-    for label, version in describe_version(world, application):
+    for label, version in describe_version(page_data, application):
         entries.append(_render_entry(label, version, is_guess=has_guessed_version(application)))
     charts = list(filter(if_public, map(format_chart, application.charts)))
     if charts and application.version and linked_from is not None:  # its own page has them further down
         entries.append(_render_entry(tr("Chart"), *charts))
-    entries += [_render_entry(*folder) for folder in list_source_facts(world.facts, application)]
+    entries += [_render_entry(*folder) for folder in list_source_facts(page_data.facts, application)]
     html = f'<dl class="kf-where">{" ".join(entries)}</dl>' if entries else ""
     return Markup(html)  # noqa: S704  # each text in it is encoded
 
@@ -54,30 +54,30 @@ def _render_entry(label: str, *values: str, is_guess: bool = False) -> str:
     return f"<div><dt>{encode(label)}</dt>{definitions}</div>"
 
 
-def _list_links(world: World, application: Application) -> list[str]:
+def _list_links(page_data: PageData, application: Application) -> list[str]:
     """Return a link for each of its first hosts, with the shortest path that leads to the application."""
-    if has_lists(world):
-        rows = open_lists(world).select("hosts", application)
+    if has_lists(page_data):
+        rows = open_lists(page_data).select("hosts", application)
     else:
-        rows = list(list_public_hosts(world.facts, application))
+        rows = list(list_public_hosts(page_data.facts, application))
     values = (value for row in rows for line in row.cells[0] for value in line.values)
-    urls = [value for value in values if isinstance(value, Url) and find_link(value, world.site)]
+    urls = [value for value in values if isinstance(value, Url) and find_link(value, page_data.site)]
     by_host: dict[str, Url] = {}
     for url in sorted(urls, key=lambda url: (url.scheme == "http", len(url.path))):
         by_host.setdefault(url.host, url)
-    links: list[str] = [Markup(render_value(url, world.site)) for url in by_host.values()]  # noqa: S704  # it's encoded
+    links: list[str] = [Markup(render_value(url, page_data.site)) for url in by_host.values()]  # noqa: S704  # it's encoded
     more = len(links) - _MAX_URLS
     return [*links[:_MAX_URLS], format_more(more)] if more > 1 else links
 
 
-def render_own_rows(world: World, application: Application, page: str) -> Markup:
+def render_own_rows(page_data: PageData, application: Application, page: str) -> Markup:
     """Return a table for each list in which an application has rows, and what those may lack."""
-    lists = open_lists(world)
+    lists = open_lists(page_data)
     selected = {key: lists.select(key, application) for key in lists.tables}
     tables = []
     for key, rows in selected.items():
         table = HtmlTable(lists, key, rows, page, names_application=False).render() if rows else Markup()
-        if table and page == world.application_pages[application]:  # the owner's pages have their own headings
+        if table and page == page_data.application_pages[application]:  # the owner's pages have their own headings
             heading = '<h3 id="list-{0}"><a href="#list-{0}">{1}</a></h3>'
             tables.append(fill(heading, key, encode(tr_known(lists.listings[key].title))))
         tables.append(table)

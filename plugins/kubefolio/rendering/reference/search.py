@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kubefolio.facts.reference import Address, Amount, Cron, ImageName, Moment, Reach, Row, Value
 from kubefolio.privacy.aliases import if_public
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.base import SearchEntry
 from kubefolio.rendering.reference.wording import word_value
 
@@ -28,7 +28,7 @@ def name_anchors(rows: Sequence[Row]) -> list[str]:
     return anchors
 
 
-def list_search_entries(rows: Sequence[Row], anchors: Sequence[str], site: Site) -> Iterator[SearchEntry]:
+def list_search_entries(rows: Sequence[Row], anchors: Sequence[str], site: PageOptions) -> Iterator[SearchEntry]:
     """Yield an entry for each row, with the names and addresses in it.
 
     The search only matches the start of a word, so `nas:/tank/media` is also there as `nas`, `tank` and `media`.
@@ -47,6 +47,6 @@ def list_search_entries(rows: Sequence[Row], anchors: Sequence[str], site: Site)
         yield SearchEntry(anchor, title, gap.join(dict.fromkeys(filter(None, words))))
 
 
-def _list_words(values: Iterable[Value], site: Site) -> list[str]:
+def _list_words(values: Iterable[Value], site: PageOptions) -> list[str]:
     words = [word_value(value, site).removeprefix("http://") for value in values if not isinstance(value, _NOT_NAMES)]
     return list(filter(None if site.is_private else if_public, words))

@@ -26,7 +26,7 @@ from kubefolio.model.reference.hosts import can_browse
 from kubefolio.model.reference.scope import identify_application, index_listed
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.pages.application.source import find_forge
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import name_first
 from kubefolio.rendering.reference.named_kinds import describe_omissions
 from kubefolio.rendering.reference.wording import word_line
@@ -45,16 +45,16 @@ _MAX_KINDS = 6
 _OTHER_CAUSE = mark("Rows or cells may be missing, because these couldn't all be read: {kinds}.")
 
 
-def has_lists(world: World) -> bool:
+def has_lists(page_data: PageData) -> bool:
     """Return whether a site has the lists: the private one always, the public one with `reference: publish`."""
-    return world.site.is_private or bool(world.facts.reference)
+    return page_data.site.is_private or bool(page_data.facts.reference)
 
 
-def list_listings(world: World) -> Mapping[str, Listing[Any]]:
+def list_listings(page_data: PageData) -> Mapping[str, Listing[Any]]:
     """Return the definitions of the lists that a site has pages for. Only the private one has the named kinds."""
-    if world.site.is_private:
-        return index_listings(world.facts)
-    return LISTINGS if has_lists(world) else {}
+    if page_data.site.is_private:
+        return index_listings(page_data.facts)
+    return LISTINGS if has_lists(page_data) else {}
 
 
 def list_titles(key: str, listings: Mapping[str, Listing[Any]] = LISTINGS) -> dict[str, str]:
@@ -65,16 +65,16 @@ def list_titles(key: str, listings: Mapping[str, Listing[Any]] = LISTINGS) -> di
 class ShownLists:
     """The tables of one cluster, sorted, with only the rows and columns that this edition may show."""
 
-    def __init__(self, world: World) -> None:
-        self.site = world.site
-        self.pages = world.application_pages
-        self.forge = find_forge(world.facts)
+    def __init__(self, page_data: PageData) -> None:
+        self.site = page_data.site
+        self.pages = page_data.application_pages
+        self.forge = find_forge(page_data.facts)
         self.rendered_cells: dict[Cell, str] = {}
         """The HTML of each cell so far. Most are on two pages, and many are in every row."""
-        self._applications = index_listed(world.facts)
-        self._offers_helm = world.site.is_private and count_awaiting_helm(world.facts) > 0
-        tables = list_tables(world.facts) if has_lists(world) else _list_public_anyway(world)
-        self.listings = list_listings(world) or LISTINGS
+        self._applications = index_listed(page_data.facts)
+        self._offers_helm = page_data.site.is_private and count_awaiting_helm(page_data.facts) > 0
+        tables = list_tables(page_data.facts) if has_lists(page_data) else _list_public_anyway(page_data)
+        self.listings = list_listings(page_data) or LISTINGS
         self.tables = {table.key: self._prepare(table) for table in tables if table.key in self.listings}
 
     def _prepare(self, table: Table) -> Table:
@@ -139,11 +139,11 @@ class ShownLists:
             yield tr("To let Helm render the charts, run: {command}", command="kubefolio init --pull-charts")
 
 
-def open_lists(world: World) -> ShownLists:
+def open_lists(page_data: PageData) -> ShownLists:
     """Return the lists of a cluster, which are prepared once for all its pages."""
-    if not world.prepared_lists:
-        world.prepared_lists.append(ShownLists(world))
-    lists: ShownLists = world.prepared_lists[0]
+    if not page_data.prepared_lists:
+        page_data.prepared_lists.append(ShownLists(page_data))
+    lists: ShownLists = page_data.prepared_lists[0]
     return lists
 
 
@@ -171,12 +171,12 @@ def _drop_audit(table: Table) -> Iterator[Row]:
             yield replace(row, cells=tuple(kept), file=row.file if listing.file_audience == "public" else "")
 
 
-def _list_public_anyway(world: World) -> list[Table]:
+def _list_public_anyway(page_data: PageData) -> list[Table]:
     """Return the hosts and the images as an application's page has them without `reference: publish`."""
     hosts: list[Row] = []
     images = []
-    for application in world.application_pages:
-        hosts += list_public_hosts(world.facts, application)
+    for application in page_data.application_pages:
+        hosts += list_public_hosts(page_data.facts, application)
         names = dict.fromkeys(parse_image(image).short for image in application.images)
         images += [_build_row(application, (show(Code(name)),)) for name in names if if_public(name)]
     return [Table("hosts", ("name", "reach"), tuple(hosts)), Table("images", ("image",), tuple(images))]

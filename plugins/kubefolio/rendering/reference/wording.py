@@ -23,7 +23,7 @@ from kubefolio.facts.reference import (
 )
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.encode import MAX_CHARACTERS, encode, format_time
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.exposure import name_zone
 from kubefolio.rendering.pages.parts import format_size
 from kubefolio.support.language import day_and_month, localise, tr_known
@@ -42,12 +42,12 @@ def drop_repeats(cell: Cell) -> Iterator[Line]:
         said.add((line.form, line.values))
 
 
-def word_line(line: Line, site: Site) -> str:
+def word_line(line: Line, site: PageOptions) -> str:
     """Return a line as plain text."""
     return _fill(line.form, [word_value(value, site) for value in line.values], str)
 
 
-def render_line(line: Line, site: Site) -> str:
+def render_line(line: Line, site: PageOptions) -> str:
     """Return a line as HTML. Its form is encoded too, since it may come from a snapshot."""
     return _fill(line.form, [render_value(value, site) for value in line.values], encode)
 
@@ -61,7 +61,7 @@ def _fill(form: str, values: list[str], escape: Callable[[str], str]) -> str:
     return "".join(parts)
 
 
-def word_value(value: Value, site: Site) -> str:
+def word_value(value: Value, site: PageOptions) -> str:
     """Return a value as plain text."""
     if isinstance(value, (str, int)):
         return str(value)
@@ -79,7 +79,7 @@ def word_value(value: Value, site: Site) -> str:
     return f"{scheme}{_name_server(value)}{gap}{value.path}"
 
 
-def render_value(value: Value, site: Site) -> str:
+def render_value(value: Value, site: PageOptions) -> str:
     """Return a value as HTML."""
     if isinstance(value, Moment):
         return format_time(value.at)
@@ -91,7 +91,7 @@ def render_value(value: Value, site: Site) -> str:
     return text
 
 
-def find_link(url: Url, site: Site) -> str:
+def find_link(url: Url, site: PageOptions) -> str:
     """Return the address that a browser opens; empty for a wildcard, a variable, an alias or another protocol."""
     is_whole = _HOST.fullmatch(url.host) and url.path[:1] in ("", "/") and not ALIAS.search(f"{url.host}{url.path}")
     has_usual_scheme = not url.port
@@ -104,7 +104,7 @@ def find_link(url: Url, site: Site) -> str:
     return link if len(link) <= MAX_CHARACTERS else ""
 
 
-def _is_plain_http(url: Url, site: Site) -> bool:
+def _is_plain_http(url: Url, site: PageOptions) -> bool:
     """Return whether to say that a host lacks TLS, which is a part of the audit."""
     return url.scheme == "http" and site.shows_gaps
 

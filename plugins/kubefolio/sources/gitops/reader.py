@@ -19,11 +19,11 @@ from kubefolio.facts.problems import describe_failure
 from kubefolio.facts.repository import (
     OTHER_REPOSITORY,
     ApplicationVersions,
+    CommitHistory,
     DeclaredApplication,
     DeclaredApplicationSet,
     DeclaredDocument,
     DocumentProblem,
-    History,
     Repository,
     Unread,
     WaveStep,
@@ -58,7 +58,7 @@ from kubefolio.sources.gitops.files.repository import NO_JSONNET, NO_PATH, BlobC
 from kubefolio.sources.gitops.files.revisions import PastRevisions, Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.follow import environments, flux
-from kubefolio.sources.gitops.follow.delivery import Delivery, Node, without_archives
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode, DeliveryTree, without_archives
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
 from kubefolio.support.errors import SourceError
@@ -89,7 +89,7 @@ class GitopsFacts(msgspec.Struct, frozen=True, kw_only=True):
     """Each application's version in each environment; empty if there's only one environment."""
     order: tuple[WaveStep, ...] = ()
     """The sync waves or `dependsOn` steps in which each parent deploys its applications, if there are several."""
-    history: History | None = None
+    history: CommitHistory | None = None
     """The commit history; None for a plain folder, or if Git's log can't be read, which `problems` then says."""
     named_kinds: tuple[NamedKind, ...] = ()
     """Their origins lack the path and the time."""
@@ -179,7 +179,7 @@ def _add_named_kinds(
 ) -> GitopsFacts:
     from kubefolio.sources.gitops.describe import named_kinds  # noqa: PLC0415  # few sites need it
 
-    deployed = named_kinds.Deployed(facts.repository, facts.declared, facts.sets)
+    deployed = named_kinds.DeployedObjects(facts.repository, facts.declared, facts.sets)
     return msgspec.structs.replace(
         facts,
         named_kinds=named_kinds.read_named_kinds(named, deployed, written, report),
@@ -211,7 +211,9 @@ def count_custom(settings: GitopsSettings, cache_dir: Path | None) -> "CustomCou
         files = list(repo.list_paths())
         facts = _read_deployed(repo, files, opened)
         written = list(chain.from_iterable(map(repo.objects, files)))
-        return named_kinds.count_manifests(named_kinds.Deployed(facts.repository, facts.declared, facts.sets), written)
+        return named_kinds.count_manifests(
+            named_kinds.DeployedObjects(facts.repository, facts.declared, facts.sets), written
+        )
 
 
 @contextmanager
@@ -250,7 +252,7 @@ def _read_deployed(repo: Repo, files: list[str], opened: checkout.Checkout) -> G
 class Walk(NamedTuple):
     """The rendered Argo CD and Flux objects of one environment, with the applications and ApplicationSets in them."""
 
-    nodes: list[Node]
+    nodes: list[DeliveryNode]
     applications: tuple[DeclaredApplication, ...]
     sets: tuple[DeclaredApplicationSet, ...]
     shared: tuple[DeclaredApplication, ...] = ()
@@ -260,7 +262,7 @@ class Walk(NamedTuple):
 def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Repository) -> GitopsFacts:
     """Return what a repository deploys, by following its root Argo CD and Flux objects in each environment."""
     settings = repo.settings
-    delivery = Delivery(repo, own)
+    delivery = DeliveryTree(repo, own)
     roots = Roots(repo, delivery, written)
     delivery.learn(written, roots.patch_files)
     starts = roots.entry(settings.path) if settings.path is not None else roots.find()
@@ -325,7 +327,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     )
 
 
-def _follow_roots(delivery: Delivery, starts: list[Start]) -> tuple[dict[str, Walk], list[Node]]:
+def _follow_roots(delivery: DeliveryTree, starts: list[Start]) -> tuple[dict[str, Walk], list[DeliveryNode]]:
     """Return what each environment deploys, and the rendered Argo CD and Flux objects of all of them."""
     walks = follow_environments(delivery, environments.labelled(starts))
     walks = walks or {"": follow(delivery, [start.obj for start in starts])}
@@ -340,13 +342,13 @@ def _find_paths(repo: Repo, paths: Iterable[str]) -> list[str]:
     )
 
 
-def _has_unread_generators(dead_ends: list[Unread], nodes: list[Node]) -> bool:
+def _has_unread_generators(dead_ends: list[Unread], nodes: list[DeliveryNode]) -> bool:
     """Return whether generators or Jsonnet may create Argo CD or Flux objects that weren't read."""
     has_generators = any(part.kind in ("generator", "clusters") or part.tool == GITOPS_SETS for part in dead_ends)
     return has_generators or any(NO_JSONNET in node.build.unknown for node in nodes)
 
 
-def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
+def _forget_found_paths(repo: Repo, nodes: list[DeliveryNode]) -> None:
     """Drop the "path not found" problems of Kustomizations whose path was found once their variables were known."""
     found = {node.obj.place for node in nodes if node.obj.kind == "Kustomization"}
     found -= {node.obj.place for node in nodes if NO_PATH in node.build.unknown}
@@ -354,7 +356,7 @@ def _forget_found_paths(repo: Repo, nodes: list[Node]) -> None:
     repo.problems -= {problem for problem in missing if (problem.file, problem.line) in found}
 
 
-def _may_be_applied_by_hand(repo: Repo, nodes: list[Node]) -> bool:
+def _may_be_applied_by_hand(repo: Repo, nodes: list[DeliveryNode]) -> bool:
     """Return whether the repository may be applied by hand, since Argo CD and Flux apply none of its folders."""
     for node in nodes:
         reads_folder = "." in node.build.paths or not node.build.paths.isdisjoint(repo.tree.folders)
@@ -489,7 +491,7 @@ def _list_steps(applications: Iterable[DeclaredApplication], walks: Iterable[Wal
     return steps([application for application in applications if application.role != "manifests"], rolling)
 
 
-def follow_environments(delivery: Delivery, starts: list[Start]) -> dict[str, Walk]:
+def follow_environments(delivery: DeliveryTree, starts: list[Start]) -> dict[str, Walk]:
     """Return what each environment deploys, by name; empty if the repository seems to describe just one cluster.
 
     That's so with fewer than two environments. Unless the `environment` option picks one, it's also so if no two
@@ -511,7 +513,7 @@ def follow_environments(delivery: Delivery, starts: list[Start]) -> dict[str, Wa
     return walks if max(seen.values(), default=0) > 1 else {}
 
 
-def follow(delivery: Delivery, starts: list[Obj]) -> Walk:
+def follow(delivery: DeliveryTree, starts: list[Obj]) -> Walk:
     delivery.forget()
     nodes = delivery.walk(starts)
     return Walk(nodes, list_applications(nodes, delivery), sets(nodes))
@@ -526,6 +528,6 @@ def _identify(application: DeclaredApplication) -> tuple[object, ...]:
     return application.namespace, application.name, application.kind, application.own_namespace, application.sources
 
 
-def sets(nodes: list[Node], *, deployed: bool = True) -> tuple[DeclaredApplicationSet, ...]:
+def sets(nodes: list[DeliveryNode], *, deployed: bool = True) -> tuple[DeclaredApplicationSet, ...]:
     application_sets = [application_set(node, deployed=deployed) for node in nodes if node.obj.kind == "ApplicationSet"]
     return tuple(sorted(application_sets, key=lambda item: (item.namespace, item.name, item.file, item.line)))

@@ -14,7 +14,7 @@ import msgspec
 import urllib3
 from urllib3 import HTTPHeaderDict
 
-from kubefolio.sources.http import Connection
+from kubefolio.sources.http import ServerConnection
 from kubefolio.sources.kubernetes import exec_plugin
 from kubefolio.sources.kubernetes.kubeconfig import (
     MALFORMED,
@@ -70,7 +70,7 @@ class KubernetesSettings(RequestSettings, frozen=True, forbid_unknown_fields=Tru
     """Time limit for the kubeconfig's exec plugin; a login in a browser may need more."""
 
 
-def connect(settings: KubernetesSettings) -> Connection:
+def connect(settings: KubernetesSettings) -> ServerConnection:
     """Return a connection, without sending anything yet; a kubeconfig that can't be used raises SourceError."""
     if settings.dump:
         raise SourceError("kubernetes: this needs a cluster, but the source is a dump. Remove 'dump'", UNUSABLE)
@@ -102,7 +102,7 @@ def connect(settings: KubernetesSettings) -> Connection:
     headers = {"Accept": "application/json", "User-Agent": "kubefolio", **_authorization(configuration)}
     if not context.cluster.get("disable-compression"):
         headers["Accept-Encoding"] = "gzip"
-    return Connection(
+    return ServerConnection(
         base=configuration.host,
         pool=api.rest_client.pool_manager,
         headers=HTTPHeaderDict(headers) | impersonation,

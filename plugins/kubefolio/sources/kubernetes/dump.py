@@ -29,7 +29,7 @@ from kubefolio.sources.kubernetes.dump_files import list_files, open_dump
 from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS, KindIndex, is_of_one_namespace
 from kubefolio.sources.kubernetes.lists import describe_partial
-from kubefolio.sources.kubernetes.objects import Listing
+from kubefolio.sources.kubernetes.objects import ListedObjects
 from kubefolio.support.errors import SourceError
 from kubefolio.support.language import Message, mark
 from kubefolio.support.problems import ReportProblems, ignore
@@ -193,9 +193,9 @@ class _Dump:
         )
 
 
-def _join(kind: Kind, parts: Sequence[Part]) -> Listing:
+def _join(kind: Kind, parts: Sequence[Part]) -> ListedObjects:
     objects = {key: parsed for part in parts for key, parsed in part.objects.items()}
-    joined = Listing(kind)
+    joined = ListedObjects(kind)
     for key in sorted(objects):
         joined.add_parsed(objects[key])
     return joined

@@ -24,7 +24,7 @@ from kubefolio.sources.kubernetes.dump_contents import Part
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, list_kinds_in
 from kubefolio.sources.kubernetes.dump_text import Batch, decode_item
 from kubefolio.sources.kubernetes.named_objects import parse_row
-from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
+from kubefolio.sources.named_kinds import KindTally, label, list_warnings, match_kind, spell_types
 from kubefolio.support.language import Message
 from kubefolio.support.problems import ReportProblems
 
@@ -139,7 +139,7 @@ class NamedContents:
             return NamedKind(name, Reading(reason, origin))
         if namespaces:
             origin = msgspec.structs.replace(origin, partial=Partial(reason, tuple(map(Untrusted, sorted(namespaces)))))
-        tally = Tally()
+        tally = KindTally()
         tally.add(objects.values())
         return NamedKind(name, tally.read_counts(origin), text(kind), is_namespaced, rows=tally.list_rows())
 

@@ -25,7 +25,7 @@ from kubefolio.sources.kubernetes.cells import is_secret_column, print_cell
 from kubefolio.sources.kubernetes.lists import Lister, describe, describe_restriction, describe_unreadable
 from kubefolio.sources.kubernetes.named_objects import parse_row
 from kubefolio.sources.kubernetes.objects import ListMetaWire
-from kubefolio.sources.named_kinds import Spellings, Tally, label, list_warnings
+from kubefolio.sources.named_kinds import KindTally, Spellings, label, list_warnings
 from kubefolio.support.language import Message
 from kubefolio.support.problems import ReportProblems
 
@@ -83,7 +83,7 @@ class _Table(Wire):
 class _TableListing:
     """The rows of a Table, from the pages so far."""
 
-    tally: Tally = field(default_factory=Tally)
+    tally: KindTally = field(default_factory=KindTally)
     columns: list[_Column] | None = None
 
     @property

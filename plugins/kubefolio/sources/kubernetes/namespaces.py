@@ -12,7 +12,7 @@ from typing import Any
 
 from kubefolio.facts.base import Reading
 from kubefolio.facts.merge import seen
-from kubefolio.sources.http import Connection, FetchError
+from kubefolio.sources.http import FetchError, ServerConnection
 from kubefolio.sources.kubernetes.client import NAMESPACE_PATTERN, KubernetesSettings
 from kubefolio.sources.kubernetes.kubeconfig import KubeconfigError, read_kubeconfig
 
@@ -21,7 +21,7 @@ WORKLOAD_PATHS = ("/api/v1/namespaces/{}/pods", "/apis/apps/v1/namespaces/{}/dep
 
 
 def find_namespaces(
-    connection: Connection, settings: KubernetesSettings, readings: Mapping[str, Reading[Any]], pool: Executor
+    connection: ServerConnection, settings: KubernetesSettings, readings: Mapping[str, Reading[Any]], pool: Executor
 ) -> list[str]:
     """Return the namespaces in which to ask again for what the cluster-wide `readings` were denied.
 
@@ -40,7 +40,7 @@ def find_namespaces(
     return [name for name, is_denied in zip(candidates, denials, strict=True) if not is_denied]
 
 
-def _denies_workloads(connection: Connection, namespace: str) -> bool:
+def _denies_workloads(connection: ServerConnection, namespace: str) -> bool:
     """Return whether RBAC denies pods and Deployments; other errors are reported when the namespace is read."""
     for path in WORKLOAD_PATHS:
         try:

@@ -83,7 +83,7 @@ def _is_empty(body: bytes) -> bool:
 
 
 @dataclass
-class Listing:
+class ListedObjects:
     """The objects of a kind, from the pages so far."""
 
     kind: Kind

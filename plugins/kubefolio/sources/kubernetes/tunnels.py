@@ -19,7 +19,7 @@ from kubefolio.facts.proxies import Cloudflared
 from kubefolio.facts.routing import TunnelRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
-from kubefolio.sources.http import UNREADABLE, Connection, FetchError, Limits
+from kubefolio.sources.http import UNREADABLE, FetchError, Limits, ServerConnection
 from kubefolio.support.frozen import frozen
 from kubefolio.support.threads import wait_for
 
@@ -83,7 +83,7 @@ def _list_services(facts: FactSet, workload: Workload, settings: Cloudflared) ->
             yield from ((service.name, port.port) for port in service.ports if port.target in targets)
 
 
-def ask_named(facts: FactSet, urls: Sequence[str], api: Connection | None) -> tuple[list[Answer], list[str]]:
+def ask_named(facts: FactSet, urls: Sequence[str], api: ServerConnection | None) -> tuple[list[Answer], list[str]]:
     """Return the answers of the connectors at these URLs, and what went wrong."""
     connectors = list(list_connectors(facts))
     answers = []
@@ -103,7 +103,7 @@ def ask_named(facts: FactSet, urls: Sequence[str], api: Connection | None) -> tu
     return answers, problems
 
 
-def ask(facts: FactSet, connector: Connector, api: Connection | None) -> Answer:
+def ask(facts: FactSet, connector: Connector, api: ServerConnection | None) -> Answer:
     """Ask all replicas through the API server's proxy; without `api`, through their Service."""
     if connector.settings.metrics_port is None:
         return Answer(connector, None, "its metrics port is closed to others. Start it with --metrics 0.0.0.0:2000")
@@ -127,7 +127,7 @@ def ask(facts: FactSet, connector: Connector, api: Connection | None) -> Answer:
     return Answer(connector, rules, "" if rules else "none have arrived from Cloudflare")
 
 
-def _fetch_through(api: Connection, facts: FactSet, connector: Connector) -> list[bytes]:
+def _fetch_through(api: ServerConnection, facts: FactSet, connector: Connector) -> list[bytes]:
     base = f"/api/v1/namespaces/{quote(connector.workload.namespace, safe='')}"
     pods = [quote(name, safe="") for name in _list_pods(facts, connector.workload)]
     if not pods:
@@ -160,7 +160,9 @@ def _fetch_directly(connector: Connector) -> list[bytes]:
     if not connector.services:
         raise FetchError(f"it has no Service. To make one: {advise_service(connector)}")
     with PoolManager() as pool:
-        return _sample(Connection(connector.urls[0], pool, {"Connection": "close"}, _LIMITS), "/config", connector)
+        return _sample(
+            ServerConnection(connector.urls[0], pool, {"Connection": "close"}, _LIMITS), "/config", connector
+        )
 
 
 def advise_service(connector: Connector) -> str:
@@ -171,7 +173,7 @@ def advise_service(connector: Connector) -> str:
     return f"kubectl -n {workload.namespace} expose {subject} --port {port} --dry-run=client -o yaml"
 
 
-def _sample(connection: Connection, path: str, connector: Connector) -> list[bytes]:
+def _sample(connection: ServerConnection, path: str, connector: Connector) -> list[bytes]:
     replicas = connector.workload.desired
     samples = min(replicas * _SAMPLES_PER_REPLICA, _MAX_SAMPLES) if replicas > 1 else 1
     deadline = time.monotonic() + _SAMPLING_S

@@ -17,7 +17,7 @@ from kubefolio.facts.series import API_SERVERS
 from kubefolio.facts.uptime import DAY_MIN, LOOKBACK_MIN, Span, Timeline, clip, join, list_gaps, overlay, time_of
 from kubefolio.integrations.shared.meters import Meter, RequestMetrics
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.support.arithmetic import exact_sum
 
 TARGET = "instance, job, prometheus, prometheus_replica, replica"
@@ -41,7 +41,7 @@ API_METRICS = RequestMetrics(
 )
 
 
-class Growth(NamedTuple):
+class CountedRequests(NamedTuple):
     """The requests that were counted in some time."""
 
     requests: float = 0
@@ -57,10 +57,10 @@ class Growth(NamedTuple):
         return max(0, self.requests - self.checks)
 
 
-Grow = Callable[[int, int], Growth | None]
+Grow = Callable[[int, int], CountedRequests | None]
 """Returns the requests for a service from one minute to another; None if they aren't known."""
 _Counts = dict[tuple[str, str, str], float]
-"""By process, destination and field of `Growth`."""
+"""By process, destination and field of `CountedRequests`."""
 
 
 def copy_destination(values: str, label: str) -> str:
@@ -73,7 +73,7 @@ def copy_destination(values: str, label: str) -> str:
 class Counters:
     """The counters of one tool at the edges of gaps. Each minute is asked for once."""
 
-    def __init__(self, store: Store, metrics: RequestMetrics) -> None:
+    def __init__(self, store: MetricStore, metrics: RequestMetrics) -> None:
         self._store = store
         self._metrics = metrics
         self._asked = 0
@@ -105,7 +105,7 @@ class Counters:
                 of_processes = f"max by (destination, instance) ({of_scrapes})"
                 yield f'label_replace({of_processes}, "part", "{field} {number}", "", "")'
 
-    def _grow(self, start: int, end: int) -> dict[str, Growth] | None:
+    def _grow(self, start: int, end: int) -> dict[str, CountedRequests] | None:
         """Return the requests for each destination; None unless the same processes counted all the time."""
         first = self._at(start)
         last = self._at(end) if first else {}
@@ -119,7 +119,9 @@ class Counters:
             sums[destination][field] += growth
             if growth < 0:  # Traefik also forgets the counters of a route that it drops
                 reset.add(destination)
-        kept = {destination: Growth(**fields) for destination, fields in sums.items() if destination not in reset}
+        kept = {
+            destination: CountedRequests(**fields) for destination, fields in sums.items() if destination not in reset
+        }
         return kept or None
 
     def _has_restarted(self, start: int, end: int) -> bool:
@@ -128,9 +130,9 @@ class Counters:
         return self._store.ask(Query("restarts", promql), time_of(end)).series != ()
 
 
-def add_growth(parts: Collection[Growth]) -> Growth | None:
+def add_growth(parts: Collection[CountedRequests]) -> CountedRequests | None:
     """Return the sum of some counters' growth; None without any."""
-    return Growth(*map(exact_sum, zip(*parts, strict=True))) if parts else None
+    return CountedRequests(*map(exact_sum, zip(*parts, strict=True))) if parts else None
 
 
 def close_gaps(timeline: Timeline, asked: range, grow: Grow) -> Timeline:
@@ -148,14 +150,14 @@ def close_gaps(timeline: Timeline, asked: range, grow: Grow) -> Timeline:
             continue
         stays_up = all(span.share == 1 for span in clip(timeline, counted.start, counted.stop))
         minutes: float = min(len(gap), LOOKBACK_MIN if stays_up else 0)  # as long as one probe counts
-        usual = _find_usual(counted, grow) if minutes < len(gap) else Growth()
+        usual = _find_usual(counted, grow) if minutes < len(gap) else CountedRequests()
         if visits := min(growth.visits, usual.visits):
             minutes = max(minutes, min(len(gap) * visits / usual.visits, visits * LOOKBACK_MIN))
         filled += _judge(gap, minutes, growth, usual)
     return overlay(join(filled), timeline)
 
 
-def _find_usual(counted: range, grow: Grow) -> Growth:
+def _find_usual(counted: range, grow: Grow) -> CountedRequests:
     """Return the requests at the same hours of the second quietest day before, with a usual day's failures."""
     first = ceil(len(counted) / DAY_MIN)
     shifts = (days * DAY_MIN for days in range(first, first + _EARLIER_DAYS))
@@ -163,14 +165,14 @@ def _find_usual(counted: range, grow: Grow) -> Growth:
     earlier = [growth for growth in days if growth]
     quietest = sorted(earlier, key=lambda growth: growth.visits)[:2]
     if not quietest:
-        return Growth()
+        return CountedRequests()
     usual = quietest[-1]
     failed = median_low(growth.failed / (growth.requests or 1) for growth in earlier)
     errors = median_low(growth.errors / (growth.requests or 1) for growth in earlier)
     return usual._replace(failed=failed * usual.requests, errors=errors * usual.requests)
 
 
-def _judge(gap: range, minutes: float, growth: Growth, usual: Growth) -> list[Span]:
+def _judge(gap: range, minutes: float, growth: CountedRequests, usual: CountedRequests) -> list[Span]:
     """Return the last minutes of a gap as up or down, by its unusual failures. Doubtful ones leave it unobserved."""
     scale = growth.requests / usual.requests if usual.failed < usual.requests / 2 else 0
     failed = max(0, growth.failed - usual.failed * scale)

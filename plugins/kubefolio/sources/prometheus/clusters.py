@@ -5,7 +5,7 @@ from dataclasses import replace
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, Series
 from kubefolio.facts.series import API_SERVERS
-from kubefolio.sources.prometheus.store import Ambiguity, Store
+from kubefolio.sources.prometheus.store import Ambiguity, MetricStore
 
 _OPTION = "sources.prometheus.cluster"
 _LABELS = ("cluster", "cluster_name", "cluster_id", "k8s_cluster", "k8s_cluster_name", "kubernetes_cluster")
@@ -20,7 +20,7 @@ _BY_AGE = Query("clusters", 'count_values("created", kube_namespace_created{name
 """One series for each cluster, whichever label tells them apart."""
 
 
-def select_cluster(store: Store, choice: str | None) -> Store:
+def select_cluster(store: MetricStore, choice: str | None) -> MetricStore:
     """Return a store that asks for the chosen cluster. Without a choice, it refuses queries that would mix several."""
     if not choice:
         return replace(store, ambiguity=_find_ambiguity(store))
@@ -30,7 +30,7 @@ def select_cluster(store: Store, choice: str | None) -> Store:
     return replace(store, cluster=(label, value.strip('"')))
 
 
-def _find_ambiguity(store: Store) -> Ambiguity | None:
+def _find_ambiguity(store: MetricStore) -> Ambiguity | None:
     clusters = [dict[str, str](series.labels) for series in _list_series(store, _BY_LABEL)]
     for label in _LABELS:
         choices = sorted({f"{label}={labels.get(label, '')}" for labels in clusters})
@@ -41,6 +41,6 @@ def _find_ambiguity(store: Store) -> Ambiguity | None:
     return None
 
 
-def _list_series(store: Store, query: Query) -> tuple[Series, ...]:
+def _list_series(store: MetricStore, query: Query) -> tuple[Series, ...]:
     series = store.ask(query).series
     return () if isinstance(series, Missing) else series

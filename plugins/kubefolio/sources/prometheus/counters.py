@@ -9,7 +9,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import HOUR_MIN, LOOKBACK_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.support.arithmetic import exact_sum
 
@@ -22,7 +22,7 @@ class _Count(NamedTuple):
     failed: float = 0
 
 
-def settle_gaps(store: Store, series: Mapping[Labels, Timeline], asked: range) -> dict[Labels, Timeline]:
+def settle_gaps(store: MetricStore, series: Mapping[Labels, Timeline], asked: range) -> dict[Labels, Timeline]:
     """Return the timelines of probes, with the gaps among the asked minutes filled where Gatus went on checking."""
     gaps: dict[Labels, list[range]] = {}
     for labels, timeline in series.items():
@@ -41,7 +41,7 @@ def settle_gaps(store: Store, series: Mapping[Labels, Timeline], asked: range) -
 class _Counters:
     """The counts of all endpoints. Each minute is asked for once."""
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: MetricStore) -> None:
         self._store = store
         self._at = cache(self._ask)
 

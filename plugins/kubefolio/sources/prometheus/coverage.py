@@ -6,14 +6,14 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.facts.promql_text import close_comment, list_selectors
 from kubefolio.sources.prometheus.present import ask_until_now
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 
 _SAMPLES = 288
 """So many moments of a window are looked at: every five minutes of a day."""
 _MINUTE_S = 60
 
 
-def ask_with_coverage(store: Store, query: Query) -> QueryResult:
+def ask_with_coverage(store: MetricStore, query: Query) -> QueryResult:
     """Return the result of a query; if it looks back, with the time for which there's data."""
     result = ask_until_now(store, query) if query.present else store.ask(query)
     if not query.looks_back_s or isinstance(result.series, Missing) or not result.series:

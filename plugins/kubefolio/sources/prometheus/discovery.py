@@ -13,7 +13,7 @@ from kubefolio.facts.series import API_SERVERS
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings
 from kubefolio.sources.prometheus.proxy import ProxyError, reach_through_proxy
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.support.frozen import frozen
 from kubefolio.support.threads import wait_for
 
@@ -82,7 +82,7 @@ def choose_candidate(candidates: Sequence[Candidate], kubernetes: KubernetesSett
     for candidate in candidates[:MOST_TRIED]:
         settings = PrometheusSettings(url=candidate.url, timeout_s=TIMEOUT_S)
         try:
-            store = Store(reach_through_proxy(settings, kubernetes), now)
+            store = MetricStore(reach_through_proxy(settings, kubernetes), now)
             series = wait_for("querying Prometheus", partial(store.ask, _WATCHES_CLUSTER)).series
         except ProxyError as error:
             errors.append(error)

@@ -12,7 +12,7 @@ from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import DAY_MIN, Timeline, combine, count_observed, intersect, minute_of, subtract
 from kubefolio.integrations.shared.backends import index_pod_selectors
 from kubefolio.sources.prometheus.requests import ask_whole_minutes
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 
 
 def _group_services(of_endpoints: str, of_slices: str) -> str:
@@ -35,14 +35,14 @@ _STOPPED = Query(
 )
 
 
-def read_unready(store: Store, day: date, cluster: FactSet | None = None) -> dict[Backend, float]:
+def read_unready(store: MetricStore, day: date, cluster: FactSet | None = None) -> dict[Backend, float]:
     """Return the share of a day in which each Service had no ready endpoint, or raise QueryError."""
     midnight = minute_of(datetime.combine(day, time(), UTC))
     unready = read_unready_minutes(store, cluster or FactSet(), [range(midnight, midnight + DAY_MIN)])
     return {backend: count_observed(timeline) / DAY_MIN for backend, timeline in unready.items()}
 
 
-def read_unready_minutes(store: Store, cluster: FactSet, days: Iterable[range]) -> dict[Backend, Timeline]:
+def read_unready_minutes(store: MetricStore, cluster: FactSet, days: Iterable[range]) -> dict[Backend, Timeline]:
     """Return when each Service had no ready endpoint, unless it was scaled to zero; or raise QueryError."""
     unready = defaultdict[tuple[str, ...], list[Timeline]](list)
     stopped = defaultdict[tuple[str, ...], list[Timeline]](list)

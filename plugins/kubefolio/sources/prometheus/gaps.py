@@ -22,7 +22,7 @@ from kubefolio.facts.uptime import (
     overlay,
     time_of,
 )
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.support.frozen import frozen
 
 MOST_GAPS = 100
@@ -38,7 +38,7 @@ _BOOTS = Query("boots", BOOT_TIMES)
 
 
 @frozen
-class Correction:
+class GapCorrection:
     """What evidence says about a gap."""
 
     repeated: range
@@ -52,7 +52,9 @@ class Correction:
         return overlay((self.off,), timeline) if self.off and was_watched else timeline
 
 
-def examine_gaps(store: Store, query: Query, timeline: Timeline, asked: Sequence[range]) -> Iterator[Correction]:
+def examine_gaps(
+    store: MetricStore, query: Query, timeline: Timeline, asked: Sequence[range]
+) -> Iterator[GapCorrection]:
     """Yield a correction for each gap that touches the minutes just asked for."""
     if not timeline:
         return
@@ -65,14 +67,14 @@ def examine_gaps(store: Store, query: Query, timeline: Timeline, asked: Sequence
         off = None
         if query.watches != "other" and gap.stop < now:
             off = _find_power_cut(store, range(start, gap.stop), now)
-        yield Correction(range(start, gap.start), off)
+        yield GapCorrection(range(start, gap.start), off)
 
 
 def _touches(gap: range, asked: Sequence[range]) -> bool:
     return any(minutes.start <= gap.stop and gap.start < minutes.stop for minutes in asked)
 
 
-def _find_true_start(store: Store, query: Query, gap: range) -> int | None:
+def _find_true_start(store: MetricStore, query: Query, gap: range) -> int | None:
     """Return the first minute without a sample of its own; None if the server has forgotten that time."""
     promql = " or ".join(f"timestamp({selector})" for selector in list_selectors(query.promql))
     times = _ask_values(store, Query("last sample", f"max({promql})"), gap.start - 1)
@@ -82,7 +84,7 @@ def _find_true_start(store: Store, query: Query, gap: range) -> int | None:
     return min(gap.start, max(start, gap.start - LOOKBACK_MIN))
 
 
-def _find_power_cut(store: Store, gap: range, now: int) -> Span | None:
+def _find_power_cut(store: MetricStore, gap: range, now: int) -> Span | None:
     """Return the time until the first boot, if all nodes fell silent with a gap and only booted towards its end."""
     before = _ask_values(store, _BOOTS, gap.start - 1) if len(gap) <= LONGEST_POWER_CUT_MIN else None
     if not before:
@@ -105,7 +107,7 @@ def _find_power_cut(store: Store, gap: range, now: int) -> Span | None:
     return Span(gap.start, first_boot, 0.0, is_off=True)
 
 
-def _ask_values(store: Store, query: Query, minute: int) -> list[float] | None:
+def _ask_values(store: MetricStore, query: Query, minute: int) -> list[float] | None:
     """Return the value of each series at a minute; None without a complete answer."""
     result = store.ask(query, time_of(minute))
     if isinstance(result.series, Missing) or result.warnings:

@@ -12,14 +12,14 @@ from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS
 from kubefolio.facts.uptime import DAY_MIN, LOOKBACK_MIN, Span, Timeline, minute_of, time_of
 from kubefolio.sources.prometheus.catch_up import (
     LEAST_ERRORS,
+    CountedRequests,
     Counters,
-    Growth,
     add_growth,
     copy_destination,
 )
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
 from kubefolio.sources.prometheus.probes import parse_probe
-from kubefolio.sources.prometheus.requests import Gateway, ask_whole, ask_whole_minutes
+from kubefolio.sources.prometheus.requests import GatewayCounters, ask_whole, ask_whole_minutes
 from kubefolio.support.arithmetic import exact_sum
 
 _FAILING_MIN = 30
@@ -30,21 +30,23 @@ _MOST_ERRORS = 0.9
 class GatewayMinutes:
     """The counters of one gateway, by host. Its methods can raise QueryError."""
 
-    def __init__(self, gateway: Gateway) -> None:
+    def __init__(self, gateway: GatewayCounters) -> None:
         self._gateway = gateway
         self._store = gateway.store
         self._counters = Counters(gateway.store, gateway.metrics)
         self.hosts = {host for stream in gateway.expected.values() for host in stream.hosts}
         self.grow = cache(self._grow)
 
-    def _grow(self, start: int, end: int) -> dict[str, Growth]:
+    def _grow(self, start: int, end: int) -> dict[str, CountedRequests]:
         """Return the requests from one minute to another for each host; none if that isn't known."""
-        parts = defaultdict[str, list[Growth]](list)
+        parts = defaultdict[str, list[CountedRequests]](list)
         for label, growth in (self._counters.grow(start, end) or {}).items():
             for host in self._gateway.match(label).hosts:
                 parts[host].append(growth)
         checks = self._count_checks(start, end) if parts else Counter()
-        return {host: total for host in parts if (total := add_growth([*parts[host], Growth(checks=checks[host])]))}
+        return {
+            host: total for host in parts if (total := add_growth([*parts[host], CountedRequests(checks=checks[host])]))
+        }
 
     def _count_checks(self, start: int, end: int) -> Counter[str]:
         """Return how often the blackbox exporter checked each host."""

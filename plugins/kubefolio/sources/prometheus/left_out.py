@@ -17,7 +17,7 @@ from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.support.arithmetic import exact_sum
 
 
-class LeftOut:
+class UnprobedHosts:
     """The hosts of one collection that have no probe that counts, and those that the history remembers."""
 
     def __init__(self, services: PublicServices, memory: Memory, objective: str, period: range) -> None:

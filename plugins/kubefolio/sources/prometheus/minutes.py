@@ -8,7 +8,7 @@ from kubefolio.facts.base import Untrusted
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import DAY_MIN, HOUR_MIN, Timeline, list_gaps
 from kubefolio.sources.prometheus.repeats import ask_sampled_minutes
-from kubefolio.sources.prometheus.store import QueryError, Store
+from kubefolio.sources.prometheus.store import MetricStore, QueryError
 from kubefolio.sources.prometheus.wire import Labels
 
 LONGEST_PIECE_MIN = 7 * DAY_MIN
@@ -42,7 +42,7 @@ def list_wanted(known: Timeline, period: range) -> list[range]:
     return [range(resume, period.stop), *reversed(gaps)]
 
 
-def collect_minutes(store: Store, query: Query, wanted: Iterable[range]) -> Collected:
+def collect_minutes(store: MetricStore, query: Query, wanted: Iterable[range]) -> Collected:
     """Read these minutes, the latest first, until a request fails or enough was read."""
     collected = Collected()
     length = 6 * HOUR_MIN  # until we know how many series there are

@@ -11,19 +11,19 @@ from kubefolio.facts.base import Missing, Untrusted
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.metrics import Point, Query, QueryResult, Series
 from kubefolio.sources.prometheus.kept_answers import BLOCK_S, round_down
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.sources.prometheus.week import Part, ask_in_parts, join_points
 
 _VALUE = attrgetter("value")
 _EARLIER = {Untrusted("reason"): Untrusted("earlier")}
 
 
-def ask_for_highest_day(store: Store, query: Query) -> QueryResult:
+def ask_for_highest_day(store: MetricStore, query: Query) -> QueryResult:
     """Return the highest value of each series in the last 7 days, at a time of its day in UTC."""
     return ask_in_parts(store, query, _keep_highest)
 
 
-def ask_for_peaks_of_containers(store: Store, query: Query) -> QueryResult:
+def ask_for_peaks_of_containers(store: MetricStore, query: Query) -> QueryResult:
     """Return the highest values of the last three days, and with the `reason` "earlier" those of the days before."""
     three_days_ago = round_down(store.second - timedelta(days=3), BLOCK_S)
 

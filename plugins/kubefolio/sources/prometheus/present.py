@@ -6,11 +6,11 @@ from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query, QueryResult, Series
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.sources.prometheus.week import ask_steps, join_points
 
 
-def ask_until_now(store: Store, query: Query) -> QueryResult:
+def ask_until_now(store: MetricStore, query: Query) -> QueryResult:
     """Return the result of a range query, whose last point is the answer to an instant query."""
     past = ask_steps(store, query)
     if isinstance(past.series, Missing):

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from urllib3 import HTTPHeaderDict
 
-from kubefolio.sources.http import Connection, FetchError
+from kubefolio.sources.http import FetchError, ServerConnection
 from kubefolio.sources.kubernetes import client as kubernetes_client
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.prometheus.client import PrometheusSettings, connect
@@ -24,7 +24,7 @@ _DEFAULT_PORTS = {"http": "80", "https": "443"}
 _PING = "query?query=vector%281%29"
 
 
-def reach(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Connection:
+def reach(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> ServerConnection:
     """Return a connection on which the server answers, or raise FetchError."""
     silence = find_silence(settings, kubernetes)
     if silence.of_server:
@@ -43,7 +43,7 @@ def find_silence(settings: PrometheusSettings, kubernetes: KubernetesSettings | 
     return recall_silence((settings.url.rstrip("/"), settings.ca_file, repr(proxy)))
 
 
-def _reach_either_way(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> Connection:
+def _reach_either_way(settings: PrometheusSettings, kubernetes: KubernetesSettings | None) -> ServerConnection:
     direct = connect(settings)
     if kubernetes is None or not uses_proxy(settings, kubernetes):
         return _ping(direct)
@@ -67,7 +67,7 @@ class ProxyError(FetchError):
     """A Service can't be reached through the API server."""
 
 
-def reach_through_proxy(settings: PrometheusSettings, kubernetes: KubernetesSettings) -> Connection:
+def reach_through_proxy(settings: PrometheusSettings, kubernetes: KubernetesSettings) -> ServerConnection:
     """Return a connection on which the server answers, or raise ProxyError."""
     url = _SERVICE_URL.fullmatch(settings.url)
     if url is None:
@@ -87,6 +87,6 @@ def reach_through_proxy(settings: PrometheusSettings, kubernetes: KubernetesSett
         raise ProxyError(reason, error.status) from error
 
 
-def _ping(connection: Connection) -> Connection:
+def _ping(connection: ServerConnection) -> ServerConnection:
     wait_for("connecting to Prometheus", lambda: connection.get(_PING))
     return connection

@@ -16,7 +16,7 @@ from kubefolio.facts.metrics import Query
 from kubefolio.facts.promql_text import STRING, list_selectors, strip_comments
 from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.uptime import DAY_MIN, HOUR_MIN, Span, Timeline, join, subtract
-from kubefolio.sources.prometheus.store import Minutes, Store
+from kubefolio.sources.prometheus.store import MetricStore, Minutes
 from kubefolio.sources.prometheus.wire import Labels
 
 _NEIGHBOURS = 10
@@ -25,7 +25,7 @@ _FREQUENT_SCRAPES = {18: "34s", 38: "17s"}
 """With more than so many samples in ten minutes, the next one is due within this time."""
 
 
-def ask_sampled_minutes(store: Store, query: Query, minutes: range) -> Minutes:
+def ask_sampled_minutes(store: MetricStore, query: Query, minutes: range) -> Minutes:
     """Return a query's values without the minutes in which a sample was due and didn't come, or raise QueryError."""
     answer = store.ask_minutes(query, minutes)
     if not answer.series or not _reads_single_samples(query.promql):
@@ -39,7 +39,7 @@ def ask_sampled_minutes(store: Store, query: Query, minutes: range) -> Minutes:
     return Minutes(series, (*answer.warnings, *pauses.warnings))
 
 
-def _ask_day_by_day(store: Store, query: Query, minutes: range) -> Minutes:
+def _ask_day_by_day(store: MetricStore, query: Query, minutes: range) -> Minutes:
     """Return the values of a query that reads dozens of samples for each minute, or raise QueryError."""
     spans = defaultdict[Labels, list[Span]](list)
     warnings: list[Untrusted] = []
@@ -75,7 +75,7 @@ def _select_pauses(query: Query) -> Query:
     return replace(query, promql=f"({' or '.join(present)}) unless ({' or '.join(fresh)})")
 
 
-def _ask_skipped_minutes(store: Store, query: Query, minutes: range) -> Iterator[tuple[Labels, Timeline]]:
+def _ask_skipped_minutes(store: MetricStore, query: Query, minutes: range) -> Iterator[tuple[Labels, Timeline]]:
     """Yield the minutes that lie between two samples of a series that's scraped every 61 to 89 seconds.
 
     It has a sample less than 30 seconds before and after such a minute. A missed scrape at 60 seconds can't have both.

@@ -14,7 +14,7 @@ from kubefolio.facts.uptime import Timeline
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.meters import Meter, RequestMetrics
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
-from kubefolio.sources.prometheus.store import QueryError, Store
+from kubefolio.sources.prometheus.store import MetricStore, QueryError
 from kubefolio.sources.prometheus.streams import Stream, group_streams
 from kubefolio.support.arithmetic import exact_sum
 
@@ -29,10 +29,10 @@ _STEP_MIN = 5
 _PARTIAL = Missing("Prometheus warned that its result may be incomplete", "undecidable")
 
 
-class Gateway:
+class GatewayCounters:
     """The counters of one tool, however many processes it has."""
 
-    def __init__(self, store: Store, metrics: RequestMetrics) -> None:
+    def __init__(self, store: MetricStore, metrics: RequestMetrics) -> None:
         self.store = store
         self.metrics = metrics
         self.sign = metrics.signs[0]
@@ -126,10 +126,10 @@ class Gateway:
         return Query(TRAFFIC, f"max by (destination, instance) ({growth})", ("destination", "instance"))
 
 
-def list_gateways(store: Store, cluster: FactSet) -> dict[Gateway, str]:
+def list_gateways(store: MetricStore, cluster: FactSet) -> dict[GatewayCounters, str]:
     """Return the gateways that may count a cluster's requests, each with the name of its tool."""
     described = ((tool.name, metrics) for tool in INTEGRATIONS for metrics in tool.describe_metrics(cluster))
-    return {Gateway(store, metrics): name for name, metrics in described}
+    return {GatewayCounters(store, metrics): name for name, metrics in described}
 
 
 def _build_tally(day: date, meter: Meter, count: Callable[..., float], *, has_time: bool) -> Tally:
@@ -151,7 +151,7 @@ def _build_tally(day: date, meter: Meter, count: Callable[..., float], *, has_ti
     return Tally(day, requests, min(requests, round(errors)) if meter.errors else None, timed, seconds, caveats)
 
 
-def ask_whole(store: Store, query: Query, at: datetime) -> tuple[Series, ...]:
+def ask_whole(store: MetricStore, query: Query, at: datetime) -> tuple[Series, ...]:
     """Return the series of a complete answer, or raise QueryError."""
     result = store.ask(query, at)
     if isinstance(result.series, Missing):
@@ -161,7 +161,7 @@ def ask_whole(store: Store, query: Query, at: datetime) -> tuple[Series, ...]:
     return result.series
 
 
-def ask_whole_minutes(store: Store, query: Query, minutes: range) -> list[tuple[dict[str, str], Timeline]]:
+def ask_whole_minutes(store: MetricStore, query: Query, minutes: range) -> list[tuple[dict[str, str], Timeline]]:
     """Return the labels and the minutes of each series in a complete answer, or raise QueryError."""
     answer = store.ask_minutes(query, minutes)
     if answer.warnings:

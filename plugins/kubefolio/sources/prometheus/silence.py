@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from http import HTTPStatus
 from threading import Lock
 
-from kubefolio.sources.http import Connection, FetchError
+from kubefolio.sources.http import FetchError, ServerConnection
 from kubefolio.sources.prometheus.wire import is_own_error
 
 _SIGN_OF_LIFE = "query?query=count%28up%29"
@@ -71,7 +71,7 @@ def is_unanswered(error: FetchError) -> bool:
 class Listener:
     """Sends the requests of one reading, for as long as the server answers them; thread-safe."""
 
-    def __init__(self, connection: Connection, silence: Silence, max_parallel: int) -> None:
+    def __init__(self, connection: ServerConnection, silence: Silence, max_parallel: int) -> None:
         """Take a connection on which the server has just answered."""
         self._connection = connection
         self._silence = silence

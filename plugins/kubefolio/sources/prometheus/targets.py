@@ -11,7 +11,7 @@ from kubefolio.sources.prometheus.client import PrometheusSettings
 from kubefolio.sources.prometheus.clusters import select_cluster
 from kubefolio.sources.prometheus.proxy import find_silence, reach
 from kubefolio.sources.prometheus.silence import Listener
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 
 _LABELS = ("job", "instance", "namespace", "service", "pod", "node", "metrics_path")
 _UP = Query("targets", "up", _LABELS)
@@ -20,7 +20,7 @@ _DROPPING = Query("dropping", "scrape_samples_scraped > scrape_samples_post_metr
 _ENDPOINTS = Query("endpoints", "group(kube_endpoint_address or kube_endpointslice_endpoints)")
 
 
-class Target(NamedTuple):
+class ScrapeTarget(NamedTuple):
     """A scrape target with its labels."""
 
     is_up: bool
@@ -37,7 +37,7 @@ class Target(NamedTuple):
 class Scrapes(NamedTuple):
     """What a server says about its scrapes."""
 
-    targets: tuple[Target, ...] = ()
+    targets: tuple[ScrapeTarget, ...] = ()
     """Empty if they aren't known."""
     lacks_endpoints: bool = False
 
@@ -50,10 +50,10 @@ def read_scrapes(settings: PrometheusSettings, kubernetes: KubernetesSettings | 
     try:
         connection = reach(settings, kubernetes)
         listener = Listener(connection, find_silence(settings, kubernetes), settings.max_parallel)
-        store = select_cluster(Store(connection, datetime.now(UTC), listener=listener), settings.cluster)
+        store = select_cluster(MetricStore(connection, datetime.now(UTC), listener=listener), settings.cluster)
         dropping = {series.labels for series in store.ask(_DROPPING).known}
         targets = tuple(
-            Target(bool(series.points[-1].value), series.labels in dropping, **dict[str, str](series.labels))
+            ScrapeTarget(bool(series.points[-1].value), series.labels in dropping, **dict[str, str](series.labels))
             for series in store.ask(_UP).known
             if series.points
         )

@@ -27,8 +27,8 @@ from kubefolio.facts.uptime import DAY_MIN
 from kubefolio.sources.prometheus.endpoints import read_unready
 from kubefolio.sources.prometheus.gateway_minutes import GatewayMinutes
 from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
-from kubefolio.sources.prometheus.requests import Backends, Gateway, ask_whole, list_gateways
-from kubefolio.sources.prometheus.store import QueryError, Store
+from kubefolio.sources.prometheus.requests import Backends, GatewayCounters, ask_whole, list_gateways
+from kubefolio.sources.prometheus.store import MetricStore, QueryError
 from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.sources.prometheus.usual_hours import UsualHours
 
@@ -50,7 +50,7 @@ _Account = tuple[_Owner, Audience]
 
 
 def read_traffic(
-    store: Store, cluster: FactSet, memory: Memory, watched: Iterable[QueryResult] = ()
+    store: MetricStore, cluster: FactSet, memory: Memory, watched: Iterable[QueryResult] = ()
 ) -> list[QueryResult]:
     """Return the result that has the traffic, if there's any. If a query fails, it has the days known by then.
 
@@ -219,8 +219,8 @@ def _spell(backends: Backends) -> str:
 
 
 def _read_days(
-    store: Store,
-    gateways: Mapping[Gateway, str],
+    store: MetricStore,
+    gateways: Mapping[GatewayCounters, str],
     services: PublicServices,
     ledger: _Ledger,
     watched: Iterable[QueryResult],
@@ -228,7 +228,7 @@ def _read_days(
     is_changed: bool,
 ) -> None:
     """Add the days of which the server has more than the ledger; with other options, also those with as much."""
-    scraped = defaultdict[date, dict[Gateway, int]](dict)
+    scraped = defaultdict[date, dict[GatewayCounters, int]](dict)
     for gateway in gateways:
         by_day = gateway.read_minutes()
         for day, minutes in by_day.items():
@@ -259,7 +259,7 @@ def _read_days(
         ledger.add_outage_rates(day, usual)
 
 
-def _read_probes(store: Store, services: PublicServices, day: date) -> Iterator[tuple[set[str], float]]:
+def _read_probes(store: MetricStore, services: PublicServices, day: date) -> Iterator[tuple[set[str], float]]:
     """Yield the hosts that each probe may watch, and its checks of a day."""
     midnight = datetime.combine(day + timedelta(days=1), time(), UTC)
     promql = " or ".join(f"sum by ({', '.join(_PROBE)}) ({checks})" for checks in _CHECKS)

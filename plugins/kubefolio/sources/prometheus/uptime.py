@@ -28,14 +28,14 @@ from kubefolio.facts.uptime import (
     overlay,
     time_of,
 )
-from kubefolio.sources.prometheus.catch_up import API_METRICS, Counters, Growth, add_growth, close_gaps
+from kubefolio.sources.prometheus.catch_up import API_METRICS, CountedRequests, Counters, add_growth, close_gaps
 from kubefolio.sources.prometheus.counters import settle_gaps
-from kubefolio.sources.prometheus.gaps import Correction, examine_gaps
-from kubefolio.sources.prometheus.left_out import LeftOut
+from kubefolio.sources.prometheus.gaps import GapCorrection, examine_gaps
+from kubefolio.sources.prometheus.left_out import UnprobedHosts
 from kubefolio.sources.prometheus.minutes import Collected, collect_minutes, list_wanted
 from kubefolio.sources.prometheus.probes import PublicServices
 from kubefolio.sources.prometheus.services import Roster
-from kubefolio.sources.prometheus.store import QueryError, Store
+from kubefolio.sources.prometheus.store import MetricStore, QueryError
 from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.sources.prometheus.witnesses import WITNESSED_MIN, Witnesses
 from kubefolio.support.arithmetic import exact_sum
@@ -47,7 +47,7 @@ MOST_SPANS_PER_HOUR = 12
 NO_ROUTES = Missing("the routes couldn't be read, which say what's a public service", "undecidable")
 
 
-def read_uptime(store: Store, query: Query, services: PublicServices, memory: Memory) -> list[QueryResult]:
+def read_uptime(store: MetricStore, query: Query, services: PublicServices, memory: Memory) -> list[QueryResult]:
     """Return a query's result with its uptime, followed by its averages. If it fails, the remembered days stay."""
     objective = query.id.partition(".")[0]
     now = minute_of(store.now)
@@ -59,7 +59,7 @@ def read_uptime(store: Store, query: Query, services: PublicServices, memory: Me
 
     period = range(now - DETAIL_MIN, now)
     roster = Roster(services, memory, objective, period, is_unchanged=is_unchanged)
-    left_out = LeftOut(services, memory, objective, period)
+    left_out = UnprobedHosts(services, memory, objective, period)
     collected = collect_minutes(store, query, wanted)
     observed: Timeline = ()
     try:
@@ -115,17 +115,17 @@ def _read_single(collected: Collected) -> Timeline:
     return spans
 
 
-def _close_api_gaps(store: Store, timeline: Timeline, asked: range) -> Timeline:
+def _close_api_gaps(store: MetricStore, timeline: Timeline, asked: range) -> Timeline:
     counters = Counters(store, API_METRICS)
 
-    def grow(start: int, end: int) -> Growth | None:
+    def grow(start: int, end: int) -> CountedRequests | None:
         return add_growth((counters.grow(start, end) or {}).values())
 
     return close_gaps(timeline, asked, grow)
 
 
 def _read_probes(
-    store: Store, query: Query, roster: Roster, left_out: LeftOut, collected: Collected, latest: range
+    store: MetricStore, query: Query, roster: Roster, left_out: UnprobedHosts, collected: Collected, latest: range
 ) -> Timeline:
     """Return the mean of the public services. If the `latest` minutes shed new light on older ones, collect those."""
     roster.observe(_join_pieces(collected))
@@ -161,7 +161,7 @@ def _join_pieces(collected: Collected) -> dict[Labels, Timeline]:
     return {labels: combine(pieces, min) for labels, pieces in collected.series.items()}
 
 
-def _finish(timeline: Timeline, corrections: Sequence[Correction], now: int) -> Timeline:
+def _finish(timeline: Timeline, corrections: Sequence[GapCorrection], now: int) -> Timeline:
     for correction in corrections:
         timeline = correction.apply(timeline)
     return overlay(timeline, tuple(_average_restless_hours(timeline, now - 2 * HOUR_MIN)))
@@ -190,7 +190,7 @@ def _list_averages(objective: str, query: Query, uptime: Uptime) -> Iterator[Que
             yield replace(query.answered(series), id=f"{objective}.availability.{days}d")
 
 
-def read_runs(store: Store, query: Query) -> QueryResult:
+def read_runs(store: MetricStore, query: Query) -> QueryResult:
     """Return the first and the last minute of each run of equal values, for a query with `days`."""
     end = minute_of(store.now) + 1
     collected = collect_minutes(store, query, [range(end - DETAIL_MIN, end)])

@@ -9,7 +9,7 @@ from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, Uptime, clip, combine, list_gaps, minute_of, time_of
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
-from kubefolio.sources.prometheus.requests import Gateway, ask_whole
+from kubefolio.sources.prometheus.requests import GatewayCounters, ask_whole
 from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.support.arithmetic import exact_sum
 
@@ -22,7 +22,7 @@ class UsualHours:
 
     def __init__(
         self,
-        scraped: Mapping[date, Iterable[Gateway]],
+        scraped: Mapping[date, Iterable[GatewayCounters]],
         uptimes: Mapping[str, Uptime],
         assign: Callable[[Stream], Hashable],
     ) -> None:
@@ -73,7 +73,7 @@ class UsualHours:
         return rates
 
 
-def _select_rates(gateway: Gateway) -> Query:
+def _select_rates(gateway: GatewayCounters) -> Query:
     """Return a query for a day's requests per minute. Each process counts with the first meter that it exports."""
     meters = []
     for meter in gateway.metrics.meters:

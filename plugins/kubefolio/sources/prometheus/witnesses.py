@@ -6,12 +6,12 @@ from functools import cached_property, partial
 
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.uptime import DAY_MIN, Timeline, combine, intersect
-from kubefolio.sources.prometheus.catch_up import Growth, add_growth, close_gaps
+from kubefolio.sources.prometheus.catch_up import CountedRequests, add_growth, close_gaps
 from kubefolio.sources.prometheus.endpoints import read_unready_minutes
 from kubefolio.sources.prometheus.gateway_minutes import GatewayMinutes
 from kubefolio.sources.prometheus.probes import PublicServices
 from kubefolio.sources.prometheus.requests import list_gateways
-from kubefolio.sources.prometheus.store import Store
+from kubefolio.sources.prometheus.store import MetricStore
 
 WITNESSED_MIN = 31 * DAY_MIN
 """How far back downtime is read. These queries cost more than those for probes."""
@@ -20,7 +20,7 @@ WITNESSED_MIN = 31 * DAY_MIN
 class Witnesses:
     """The evidence about some minutes. Its methods can raise QueryError."""
 
-    def __init__(self, store: Store, services: PublicServices, minutes: range) -> None:
+    def __init__(self, store: MetricStore, services: PublicServices, minutes: range) -> None:
         self._store = store
         self._services = services
         self._minutes = minutes
@@ -44,7 +44,7 @@ class Witnesses:
         down = intersect(unready)  # one path that's broken doesn't contradict a probe
         return combine((timeline, down), min) if down else timeline
 
-    def _grow(self, host: str, start: int, end: int) -> Growth | None:
+    def _grow(self, host: str, start: int, end: int) -> CountedRequests | None:
         gateways = (gateway for gateway in self._gateways if host in gateway.hosts)
         return add_growth([growth for gateway in gateways if (growth := gateway.grow(start, end).get(host))])
 

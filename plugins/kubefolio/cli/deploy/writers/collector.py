@@ -14,7 +14,7 @@ from kubefolio.cli.deploy.writers.record import RECORD, encode_record, read_reco
 from kubefolio.cli.deploy.writers.release import choose_image, name_release, name_second_release
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.deploy.writers.routing import Routing
-from kubefolio.cli.deploy.writers.values import Target, read_section, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, read_section, render_settings
 from kubefolio.collect.reading.collected import name_branch
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import SourcesSettings
@@ -25,7 +25,7 @@ _FOR_PODS = ("images", "imagePullSecrets", "nodeSelector", "tolerations")
 """The values that are copied from the site's own release, if it has one."""
 
 
-def add_collector(target: Target) -> list[str]:
+def add_collector(target: DeployTarget) -> list[str]:
     """Write the collector's values and Application unless they exist; return the paths of the new files."""
     repository = find_repository()
     first = read_config(Path(find_values()))

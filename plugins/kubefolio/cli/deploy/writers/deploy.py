@@ -19,7 +19,7 @@ from kubefolio.cli.deploy.writers.pipelines import render_pipelines
 from kubefolio.cli.deploy.writers.record import RECORD, Record, digest_of, encode_record, read_record
 from kubefolio.cli.deploy.writers.release import choose_image, name_release
 from kubefolio.cli.deploy.writers.repository import find_repository, name_image, to_https
-from kubefolio.cli.deploy.writers.values import Target, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, render_settings
 from kubefolio.cli.setup.writers.starter import read_support_files
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
@@ -52,7 +52,7 @@ class Changes:
     """The Git remote, if it replaced the URL in `deploy/`."""
 
 
-def build_files(way: str, target: Target, snapshot: str = "", *, collects: bool = False) -> dict[str, bytes]:
+def build_files(way: str, target: DeployTarget, snapshot: str = "", *, collects: bool = False) -> dict[str, bytes]:
     """Return the files that deploy the site in this folder, with kubefolio itself in `vendor/`.
 
     `collects` adds what a collector needs, apart from its own values and Application.

@@ -20,7 +20,7 @@ from kubefolio.support.frozen import frozen
 
 
 @frozen
-class Entrance:
+class EntranceChoice:
     """A Gateway, an Ingress class or Traefik's entry points, with the routes that use it."""
 
     kind: Literal["Gateway", "Ingress", "IngressRoute"]
@@ -70,7 +70,7 @@ def _domain_of(host: str) -> str:
     return host.partition(".")[2] if host.count(".") > 1 else host
 
 
-def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
+def list_entrances(facts: FactSet, address: str) -> list[EntranceChoice]:
     """Return the cluster's entrances, the likeliest for an address first. The address may be empty."""
     located = locate(facts)
     entrances = [
@@ -80,7 +80,7 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
     ]
     is_address_served = any(_may_serve(entrance, address) for entrance in entrances)
 
-    def rank(entrance: Entrance) -> tuple[bool, int, bool, int, int, bool]:
+    def rank(entrance: EntranceChoice) -> tuple[bool, int, bool, int, int, bool]:
         neighbours = sum(map(_serves_application, entrance.list_neighbours(address)))
         serving = sum(map(_serves_application, entrance.routes))
         has_tls = any(route.tls for route in entrance.routes)  # their twins without TLS usually redirect
@@ -93,25 +93,25 @@ def list_entrances(facts: FactSet, address: str) -> list[Entrance]:
     return sorted(entrances, key=rank, reverse=True)
 
 
-def _may_serve(entrance: Entrance, address: str) -> bool:
+def _may_serve(entrance: EntranceChoice, address: str) -> bool:
     """Return whether an entrance has a listener for an address, or needs none."""
     hostnames = [listener.hostname or "*" for listener in entrance.listeners]
     return not hostnames or any(fnmatchcase(address, hostname) for hostname in hostnames)
 
 
-def _list_gateways(facts: FactSet) -> list[Entrance]:
+def _list_gateways(facts: FactSet) -> list[EntranceChoice]:
     entrances = []
     for gateway in seen(facts.gateways):
         if any(listener.protocol in ("HTTP", "HTTPS") for listener in gateway.listeners):
             name = f"{gateway.namespace}/{gateway.name}"
             routes = tuple(route for route in seen(facts.http_routes) if name in route.parents)
-            entrances.append(Entrance("Gateway", name, routes, gateway.zone == "internet", gateway.listeners))
+            entrances.append(EntranceChoice("Gateway", name, routes, gateway.zone == "internet", gateway.listeners))
     return entrances
 
 
 def _group_routes(
     facts: FactSet, kind: Literal["Ingress", "IngressRoute"], routes: tuple[Route, ...]
-) -> list[Entrance]:
+) -> list[EntranceChoice]:
     groups = defaultdict[str, list[Route]](list)
     plain = [route for route in routes if kind == "IngressRoute" and not route.tls]
     twins = [route for route, _ in _list_redirects(facts, plain) if _has_secure_twin(route, routes)]
@@ -125,7 +125,7 @@ def _group_routes(
         is_public = any(route.zone == "internet" for route in members)
         redirects = tuple(_list_redirects(facts, members))
         own_twins = tuple(twin for twin in twins if _has_secure_twin(twin, members))
-        entrances.append(Entrance(kind, name, tuple(members), is_public, redirects=redirects, twins=own_twins))
+        entrances.append(EntranceChoice(kind, name, tuple(members), is_public, redirects=redirects, twins=own_twins))
     return entrances
 
 
@@ -143,7 +143,7 @@ def _list_redirects(facts: FactSet, routes: list[Route]) -> Iterator[tuple[Route
                 yield route, middleware
 
 
-def is_ambiguous(entrances: list[Entrance]) -> bool:
+def is_ambiguous(entrances: list[EntranceChoice]) -> bool:
     """Return whether only the owner can say which entrance is for visitors."""
     return len(entrances) > 1 and sum(entrance.is_public for entrance in entrances) != 1
 

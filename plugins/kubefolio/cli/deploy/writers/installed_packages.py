@@ -9,12 +9,12 @@ from importlib import metadata
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from kubefolio.cli.deploy.writers.requirements import Line
+from kubefolio.cli.deploy.writers.requirements import RequirementLine
 
 _ONLY_AN_EXTRA = re.compile(r'extra == "[^"]+"')
 
 
-def pin_installed(requirements: Iterable[str]) -> list[Line]:
+def pin_installed(requirements: Iterable[str]) -> list[RequirementLine]:
     """Return a line with the version of each installed package that these requirements lead to on this computer.
 
     A package that's only needed on some systems keeps that condition, so the lines can be installed on others.
@@ -55,8 +55,8 @@ def _read_condition(requirement: Requirement) -> str:
     return "" if _ONLY_AN_EXTRA.fullmatch(marker) else marker
 
 
-def _write_pin(name: str, version: str, conditions: set[str]) -> Line:
+def _write_pin(name: str, version: str, conditions: set[str]) -> RequirementLine:
     """Return the line for a package, given the condition under which each of its dependants needs it."""
     if "" in conditions:
-        return Line(f"{name}=={version}")
-    return Line(f"{name}=={version} ; {' or '.join(sorted(conditions))}")
+        return RequirementLine(f"{name}=={version}")
+    return RequirementLine(f"{name}=={version} ; {' or '.join(sorted(conditions))}")

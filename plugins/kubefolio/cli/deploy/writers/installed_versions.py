@@ -18,7 +18,7 @@ from kubefolio.cli.deploy.writers.packages import find_requirements, list_used_p
 from kubefolio.cli.deploy.writers.record import RECORD, encode_record, read_record
 from kubefolio.cli.deploy.writers.requirements import (
     OUR_COMMENT,
-    Line,
+    RequirementLine,
     contradict,
     find_own_lines,
     merge_requirements,
@@ -35,7 +35,7 @@ def record_versions() -> str:
     file = find_requirements()
     wheel_path, wheel = vendor.pack_wheel()
     pins = _list_pins()
-    requirements = merge_requirements([*pins, Line(f"./{wheel_path}")], read_added_lines())
+    requirements = merge_requirements([*pins, RequirementLine(f"./{wheel_path}")], read_added_lines())
     record = msgspec.structs.replace(
         read_record(),
         requirements=tuple(pin.requirement for pin in pins),
@@ -77,17 +77,19 @@ def _render_header(file: str, wheel_path: str) -> str:
     return f"{OUR_COMMENT}{about}\n{OUR_COMMENT}{command}\n"
 
 
-def read_added_lines() -> list[Line]:
+def read_added_lines() -> list[RequirementLine]:
     """Return the lines that the owner added to the record."""
     return find_own_lines(read_if_there(find_requirements()), read_record().requirements)
 
 
-def _list_pins() -> list[Line]:
+def _list_pins() -> list[RequirementLine]:
     """Return a line with the installed version of each package that the site needs, apart from kubefolio.
 
     Whatever else is in the environment stays out: the file is committed, and a company's packages may be private.
     """
     used = list(list_used_packages())
-    pins = {line.package: line for line in map(Line, used)}  # an engine that isn't installed yet keeps its tested range
+    pins = {
+        line.package: line for line in map(RequirementLine, used)
+    }  # an engine that isn't installed yet keeps its tested range
     pins |= {line.package: line for line in pin_installed(["kubefolio", *used])}
     return [pins[name] for name in sorted(pins) if name != "kubefolio"]

@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from pathlib import Path
 
-from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.text import decode_as, naming, to_text
 
@@ -117,7 +117,7 @@ def find_site_dockerfile() -> str:
     return _choose(Path("site.Dockerfile"), Path("kubefolio-site.Dockerfile"))
 
 
-def find_pipeline(repository: Repository, name: str) -> str:
+def find_pipeline(repository: SiteRepository, name: str) -> str:
     """Return the path of a workflow, such as `image`. On GitLab, one file has all of a site's jobs."""
     root = repository.root
     workflows = root / ".github/workflows"
@@ -130,7 +130,7 @@ def find_pipeline(repository: Repository, name: str) -> str:
     return _choose(workflows / f"{name}.yml", workflows / f"kubefolio-{name}.yml")
 
 
-def list_own_pipelines(repository: Repository) -> list[Path]:
+def list_own_pipelines(repository: SiteRepository) -> list[Path]:
     """Return the owner's workflows, and their `.gitlab-ci.yml`."""
     files = [*repository.root.glob(".github/workflows/*.y*ml"), *repository.root.glob(GITLAB_CI)]
     return sorted(file for file in files if not is_ours(file))

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from kubefolio.cli.deploy.writers.existing_pipelines import PIPELINES
 from kubefolio.cli.deploy.writers.layout import is_ours, read_if_there
-from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.config.overrides import FROM
 
 _ENGINE_BUILD = re.compile(r"(mkdocs(-material)?|properdocs|zensical) build\b")
@@ -25,7 +25,7 @@ def is_dockerfile(file: Path) -> bool:
     return "Dockerfile" in file.name or file.name == "Containerfile"
 
 
-def locate_in_context(path: str, dockerfile: Path, repository: Repository) -> str:
+def locate_in_context(path: str, dockerfile: Path, repository: SiteRepository) -> str:
     """Return a path of the site as a Dockerfile names it. One above the site's folder has the whole repository."""
     return repository.locate(path) if ".." in dockerfile.parts else path
 
@@ -42,7 +42,7 @@ def read_instructions(dockerfile: Path) -> str:
     return _KEYWORD.sub(lambda keyword: keyword[0].upper(), joined)
 
 
-def list_own_files(repository: Repository) -> list[Path]:
+def list_own_files(repository: SiteRepository) -> list[Path]:
     """Return the owner's Dockerfiles, followed by their pipelines. Outside the site's folder, they must name it."""
     files = {*Path().glob("*Dockerfile*"), *Path().glob("Containerfile")}
     files.update(file for file in Path().glob("*/*Dockerfile*") if not file.with_name("mkdocs.yml").exists())
@@ -55,7 +55,7 @@ def list_own_files(repository: Repository) -> list[Path]:
     return sorted(own, key=lambda file: (not is_dockerfile(file), file))
 
 
-def list_own_builds(repository: Repository) -> list[Path]:
+def list_own_builds(repository: SiteRepository) -> list[Path]:
     """Return the owner's files that build the site, with kubefolio or without."""
     return list(filter(_builds_site, list_own_files(repository)))
 
@@ -71,7 +71,7 @@ def runs_kubefolio(file: Path) -> bool:
     return FROM in code or bool(_OUR_BUILD.search(code))
 
 
-def list_site_images(repository: Repository, site_dir: str) -> list[Path]:
+def list_site_images(repository: SiteRepository, site_dir: str) -> list[Path]:
     """Return the owner's Dockerfiles that build the site or copy its folder. Others are a program's."""
     copies_site = re.compile(rf"^ *(COPY|ADD) .*(?<![\w.-]){re.escape(site_dir)}(/\S*)? ", re.MULTILINE)
     dockerfiles = filter(is_dockerfile, list_own_files(repository))

@@ -12,7 +12,7 @@ from typing import Any
 
 from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.deploy.writers.repository import find_repository
-from kubefolio.cli.deploy.writers.requirements import Line, split_lines
+from kubefolio.cli.deploy.writers.requirements import RequirementLine, split_lines
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.text import read_text
@@ -49,12 +49,12 @@ class OwnPackages:
         names = [line.package for line in self.list_lines()]
         return self._is_lock or "kubefolio" in names or any(map(_ENGINE.search, names))
 
-    def read_files(self) -> dict[Path, list[Line]]:
+    def read_files(self) -> dict[Path, list[RequirementLine]]:
         """Return each file that an installation reads, with pip's lines in it; raise a SettingsError if one is gone."""
         if self._is_lock:
             return {self.file.with_name(_PROJECT): [], self.file: []}
         files = [self.file]
-        lines: dict[Path, list[Line]] = {}
+        lines: dict[Path, list[RequirementLine]] = {}
         for file in files:  # grows with each included file
             lines[file] = []
             for line in split_lines(read_text(file)):
@@ -68,14 +68,14 @@ class OwnPackages:
                     lines[file].append(line)
         return lines
 
-    def list_lines(self) -> list[Line]:
+    def list_lines(self) -> list[RequirementLine]:
         """Return the lines of a requirements file and of those that it includes. A lock file has none."""
         return [line for lines in self.read_files().values() for line in lines]
 
-    def list_locked(self) -> list[Line]:
+    def list_locked(self) -> list[RequirementLine]:
         """Return the versions in a lock file, as pip's lines."""
         packages = _read_toml(self.file).get("package", ()) if self._is_lock else ()
-        return [Line(f"{package.get('name')}=={package.get('version')}") for package in packages]
+        return [RequirementLine(f"{package.get('name')}=={package.get('version')}") for package in packages]
 
     def list_commands(self) -> list[str]:
         """Return the commands that install the packages for the Python on PATH, from the site's folder."""

@@ -13,7 +13,13 @@ from kubefolio.cli.deploy.writers.installed_packages import pin_installed
 from kubefolio.cli.deploy.writers.missing_packages import TESTED_ENGINES
 from kubefolio.cli.deploy.writers.own_packages import OwnPackages, find_own_packages
 from kubefolio.cli.deploy.writers.record import read_record
-from kubefolio.cli.deploy.writers.requirements import Line, contradict, find_own_lines, merge_requirements, split_lines
+from kubefolio.cli.deploy.writers.requirements import (
+    RequirementLine,
+    contradict,
+    find_own_lines,
+    merge_requirements,
+    split_lines,
+)
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_options
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import find_asset
@@ -64,7 +70,7 @@ def list_own_package_files(*, only_site_folder: bool = False) -> list[str]:
 
 def render_requirements(wheel_path: str, wheel: bytes) -> str:
     """Return the content of kubefolio's file; raise a SettingsError if it can't run with the owner's versions."""
-    ours = [Line(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
+    ours = [RequirementLine(f"./{wheel_path} --hash=sha256:{sha256(wheel).hexdigest()}")]
     if find_requirements() == REQUIREMENTS:
         added = read_own_requirements()
         return merge_requirements([*read_lock(), *ours], [*added, *_pin_lacking(added)])
@@ -72,7 +78,7 @@ def render_requirements(wheel_path: str, wheel: bytes) -> str:
     packages = _find_own_packages(only_site_folder=True)  # the builder can't read a file above the site
     own = packages.list_lines() if packages else []
     # An exact version would undo a pin that the owner adds later.
-    lacking = [Line(TESTED_ENGINES.get(line.package, line.package)) for line in _list_lacking(own)]
+    lacking = [RequirementLine(TESTED_ENGINES.get(line.package, line.package)) for line in _list_lacking(own)]
     has_all_hashes = own and not any(line.lacks_hash for line in (*own, *lacking))
     named = {line.package for line in own}
     if has_all_hashes:  # such a file names all that it installs, so we can lock the rest
@@ -80,10 +86,10 @@ def render_requirements(wheel_path: str, wheel: bytes) -> str:
     elif packages and not packages.is_for_site and not _leaves_engine_unpinned():
         # The owner's file is for something else, so only ours can keep the engine at a version that works.
         # With hashes, pip would refuse to replace one of the owner's packages that our versions can't run with.
-        pins = [Line(line.requirement) for line in read_lock() if line.package not in named]
-        ours = [*pins, Line(f"./{wheel_path}"), *_list_lacking(own)]
+        pins = [RequirementLine(line.requirement) for line in read_lock() if line.package not in named]
+        ours = [*pins, RequirementLine(f"./{wheel_path}"), *_list_lacking(own)]
     else:
-        ours = [Line(f"./{wheel_path}"), *lacking]
+        ours = [RequirementLine(f"./{wheel_path}"), *lacking]
     return _ABOUT_BESIDE_OWN + "".join(f"{line.text}\n" for line in ours)
 
 
@@ -93,13 +99,13 @@ def _leaves_engine_unpinned() -> bool:
     return bool(lines) and not any(line.package == "mkdocs" for line in lines)
 
 
-def read_lock() -> list[Line]:
+def read_lock() -> list[RequirementLine]:
     """Return kubefolio's dependencies, with versions and hashes."""
     lock = find_asset("assets/requirements.txt", "requirements/site.txt")
     return [line for line in _read_lines(lock) if line.requirement]
 
 
-def read_own_requirements() -> list[Line]:
+def read_own_requirements() -> list[RequirementLine]:
     """Return the lines that the owner added to the `requirements.txt` that kubefolio wrote."""
     locked = {line.requirement for line in read_lock()}
     return find_own_lines(_read(Path(REQUIREMENTS)), locked.union(read_record().requirements))
@@ -115,14 +121,14 @@ def refuse_unfit_requirements(*, for_image: bool) -> None:
                 _refuse_in_image(line, file)
 
 
-def _refuse_in_image(line: Line, file: Path) -> None:
+def _refuse_in_image(line: RequirementLine, file: Path) -> None:
     if _PASSWORD.search(line.requirement):
         raise SettingsError(f"{file}: a URL has a password, which would be in the image. Put a wheel into vendor/")
     if _LOCAL.match(line.requirement) and not re.fullmatch(r"(\./)?vendor/[^/]+\.whl", line.requirement):
         raise SettingsError(f"{file}: {line.requirement} isn't in the image. Name its Git URL, or a wheel in vendor/")
 
 
-def _refuse_other_version(line: Line, file: Path) -> None:
+def _refuse_other_version(line: RequirementLine, file: Path) -> None:
     is_conditional = ";" in line.requirement  # it may be for another Python or system
     if not is_conditional and (needed := _find_contradicted(line)):
         raise SettingsError(f"{file}: has {line.requirement}, but kubefolio needs {needed}. Change that line")
@@ -136,7 +142,7 @@ def list_replaced_packages() -> list[str]:
     return sorted({line.package for line in locked} - fitting)
 
 
-def _find_contradicted(line: Line) -> str:
+def _find_contradicted(line: RequirementLine) -> str:
     """Return the requirement of kubefolio's that a line rules out; empty if there's none."""
     for needed in _read_needed():
         if contradict(line, needed):
@@ -145,19 +151,19 @@ def _find_contradicted(line: Line) -> str:
 
 
 @cache
-def _read_needed() -> list[Line]:
-    lines = map(Line, metadata.requires("kubefolio") or ())
+def _read_needed() -> list[RequirementLine]:
+    lines = map(RequirementLine, metadata.requires("kubefolio") or ())
     return [line for line in lines if "extra ==" not in line.text or line.package == "zensical"]
 
 
-def _list_lacking(own: list[Line]) -> list[Line]:
+def _list_lacking(own: list[RequirementLine]) -> list[RequirementLine]:
     """Return the packages that the site uses and no line names, in the versions on this computer."""
     named = {"kubefolio", *(line.package for line in (*own, *read_lock()))}
-    used = map(Line, sorted(set(list_used_packages())))
+    used = map(RequirementLine, sorted(set(list_used_packages())))
     return [line for line in used if line.package not in named]
 
 
-def _pin_lacking(own: list[Line]) -> list[Line]:
+def _pin_lacking(own: list[RequirementLine]) -> list[RequirementLine]:
     """Return the packages that the site uses and no line names, followed by their dependencies outside our lock.
 
     They're only written once, and are the owner's lines from then on.
@@ -191,7 +197,7 @@ def list_used_packages() -> Iterator[str]:
             yield f"{name}=={metadata.version(name)}"
 
 
-def _read_lines(file: Path) -> list[Line]:
+def _read_lines(file: Path) -> list[RequirementLine]:
     return split_lines(_read(file))
 
 

@@ -15,7 +15,7 @@ from kubefolio.cli.deploy.writers import layout
 from kubefolio.cli.deploy.writers.packages import find_requirements, list_install_commands, list_own_package_files
 from kubefolio.cli.deploy.writers.python_version import USUAL_PYTHON, choose_python
 from kubefolio.cli.deploy.writers.record import name_snapshot
-from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.collect.reading.collected import name_branch
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_file
 from kubefolio.config.settings import Settings
@@ -36,7 +36,7 @@ _TEMPLATES.filters["added"] = partial(indent, prefix="+ ")
 
 
 def render_pipelines(
-    way: str, repository: Repository, settings: Settings, snapshot: str = "", *, collects: bool = False
+    way: str, repository: SiteRepository, settings: Settings, snapshot: str = "", *, collects: bool = False
 ) -> dict[str, str]:
     """Return the files with which CI builds the site in this folder, by path.
 
@@ -49,14 +49,14 @@ def render_pipelines(
     return files
 
 
-def render_own_steps(repository: Repository, settings: Settings, **about_owner: object) -> str:
+def render_own_steps(repository: SiteRepository, settings: Settings, **about_owner: object) -> str:
     """Return the recipe for the owner's pipeline, which has the steps of ours for Pages."""
     context = _describe_site("own", repository, settings, "", collects=layout.has_collector())
     return _TEMPLATES.get_template("recipe.j2").render(context, **about_owner)
 
 
 def _describe_site(
-    way: str, repository: Repository, settings: Settings, snapshot: str, *, collects: bool
+    way: str, repository: SiteRepository, settings: Settings, snapshot: str, *, collects: bool
 ) -> dict[str, Any]:
     """Return the variables of all templates."""
     python = choose_python()
@@ -87,7 +87,7 @@ def _describe_site(
     }
 
 
-def _needs_submodules(repository: Repository) -> bool:
+def _needs_submodules(repository: SiteRepository) -> bool:
     """Return whether the pages or the theme are in a submodule. Others may be private, and would fail the checkout."""
     config = read_config(Path("mkdocs.yml"))
     theme = config.get("theme")
@@ -113,7 +113,7 @@ def _find_image_values(way: str, *, collects: bool) -> str:
     return layout.find_values()
 
 
-def _choose_templates(way: str, repository: Repository, *, collects: bool) -> dict[str, str]:
+def _choose_templates(way: str, repository: SiteRepository, *, collects: bool) -> dict[str, str]:
     """Return the name of each file's template."""
     host = "gitlab" if repository.is_gitlab else "github"
     templates = {}
@@ -136,7 +136,7 @@ def _choose_templates(way: str, repository: Repository, *, collects: bool) -> di
     return templates
 
 
-def _choose_stage(repository: Repository) -> str:
+def _choose_stage(repository: SiteRepository) -> str:
     """Return a stage that the owner's pipeline on GitLab has."""
     pipeline = read_config_file(repository.root / layout.GITLAB_CI) if repository.is_gitlab else {}
     stages = pipeline.get("stages")

@@ -11,7 +11,7 @@ from kubefolio.cli.deploy.writers.layout import find_values, second_release
 from kubefolio.cli.deploy.writers.release import name_second_release
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.deploy.writers.routing import Routing
-from kubefolio.cli.deploy.writers.values import Target, read_section, render_settings
+from kubefolio.cli.deploy.writers.values import DeployTarget, read_section, render_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.support.files import write_together
 
@@ -24,7 +24,7 @@ _HEADER = """\
 """
 
 
-def add_private_release(target: Target, first_name: str, repository: str) -> list[str]:
+def add_private_release(target: DeployTarget, first_name: str, repository: str) -> list[str]:
     """Write the values and the Application unless they exist; return the paths of the new files."""
     first = read_config(Path(find_values()))
     copied = {key: first[key] for key in _FOR_PODS if key in first}

@@ -17,7 +17,7 @@ from kubefolio.cli.deploy.writers.own_build import (
 )
 from kubefolio.cli.deploy.writers.pipelines import find_site_dir, render_own_steps
 from kubefolio.cli.deploy.writers.record import name_snapshot
-from kubefolio.cli.deploy.writers.repository import Repository
+from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.publish.seal import SEAL
@@ -38,7 +38,7 @@ class _Image:
     """Empty if there's none."""
 
 
-def render_recipe(repository: Repository, settings: Settings, *, with_steps: bool, with_schedule: bool) -> str:
+def render_recipe(repository: SiteRepository, settings: Settings, *, with_steps: bool, with_schedule: bool) -> str:
     """Return the parts that are asked for, and those that the owner's files still lack; empty if there are none."""
     site_dir = find_site_dir()
     dockerfiles = list_site_images(repository, site_dir)
@@ -65,7 +65,7 @@ def render_recipe(repository: Repository, settings: Settings, *, with_steps: boo
     ).strip("\n")
 
 
-def list_site_pipelines(repository: Repository) -> list[Path]:
+def list_site_pipelines(repository: SiteRepository) -> list[Path]:
     """Return the owner's pipelines that may publish the site: those that build it, or else an image."""
     pipelines = [file for file in list_own_files(repository) if not is_dockerfile(file)]
     builds = list_own_builds(repository)
@@ -75,7 +75,7 @@ def list_site_pipelines(repository: Repository) -> list[Path]:
     return list(filter(runs_kubefolio, pipelines)) or (building_image if has_image else []) or building_site
 
 
-def _describe_image(dockerfile: Path, site_dir: str, repository: Repository) -> _Image:
+def _describe_image(dockerfile: Path, site_dir: str, repository: SiteRepository) -> _Image:
     context = repository.root if ".." in dockerfile.parts else Path()
     ignore_files = (Path(f"{dockerfile}.dockerignore"), context / ".containerignore", context / ".dockerignore")
     dockerignore = next((file.as_posix() for file in ignore_files if file.exists()), "")

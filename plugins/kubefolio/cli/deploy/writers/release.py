@@ -6,7 +6,7 @@ from itertools import chain, count
 from pathlib import Path
 
 from kubefolio.cli.deploy.writers.layout import collector_release, find_application, is_ours, read_if_there
-from kubefolio.cli.deploy.writers.repository import Repository, find_repository, name_image, to_https, to_slug
+from kubefolio.cli.deploy.writers.repository import SiteRepository, find_repository, name_image, to_https, to_slug
 from kubefolio.cli.deploy.writers.vendor import CHART
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
@@ -67,7 +67,7 @@ def _list_taken(facts: FactSet) -> set[str]:
     return taken
 
 
-def choose_image(repository: Repository) -> str:
+def choose_image(repository: SiteRepository) -> str:
     """Return the name of the site's image: the repository's, or one below it if the owner may use that."""
     image = name_image(repository.url)
     if repository.slug:

@@ -20,7 +20,7 @@ _DOMAIN = re.compile(r".+\.[a-z]+")
 
 
 @frozen
-class Repository:
+class SiteRepository:
     """The Git repository of a site."""
 
     url: str
@@ -49,7 +49,7 @@ class Repository:
         return Path(os.path.normpath(Path(self.folder, path))).as_posix()
 
 
-def find_repository() -> Repository:
+def find_repository() -> SiteRepository:
     """Return the repository of the site in this folder."""
     remote = run("git", "remote", "get-url", "origin")
     url = to_https(remote)
@@ -59,7 +59,7 @@ def find_repository() -> Repository:
     is_gitlab = is_elsewhere and ("gitlab" in host or (root / ".gitlab-ci.yml").exists())
     if is_gitlab or (is_elsewhere and remote.endswith(".git")):
         url += ".git"  # GitLab redirects to this, and Argo CD doesn't follow
-    return Repository(url, run("git", "rev-parse", "--show-prefix").rstrip("/") or ".", is_gitlab)
+    return SiteRepository(url, run("git", "rev-parse", "--show-prefix").rstrip("/") or ".", is_gitlab)
 
 
 def to_slug(text: str) -> str:

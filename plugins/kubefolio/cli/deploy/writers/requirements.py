@@ -21,7 +21,7 @@ _INSTALLING_OPTIONS = ("-r", "--requirement", "-e", "--editable")
 
 
 @frozen
-class Line:
+class RequirementLine:
     """A line of a requirements file, with its continuation lines."""
 
     text: str
@@ -63,19 +63,19 @@ class Line:
         return bool(self.requirement) and not _HASH.search(self.text)
 
 
-def split_lines(text: str) -> list[Line]:
+def split_lines(text: str) -> list[RequirementLine]:
     """Return the lines of a requirements file that aren't empty."""
     lines = _LINE_END.split(text.replace("\r\n", "\n"))
-    return [Line(line) for line in lines if line.strip()]
+    return [RequirementLine(line) for line in lines if line.strip()]
 
 
-def find_own_lines(text: str, ours: Collection[str]) -> list[Line]:
+def find_own_lines(text: str, ours: Collection[str]) -> list[RequirementLine]:
     """Return the owner's lines: all but kubefolio itself, and the requirements and comments that it wrote."""
     lines = [line for line in split_lines(text) if not line.text.startswith(OUR_COMMENT)]
     return [line for line in lines if line.package != "kubefolio" and line.requirement not in ours]
 
 
-def contradict(first: Line, second: Line) -> bool:
+def contradict(first: RequirementLine, second: RequirementLine) -> bool:
     """Return whether two lines ask for the same package, and no version fits both."""
     if first.package != second.package:
         return False
@@ -85,7 +85,7 @@ def contradict(first: Line, second: Line) -> bool:
     return not any(both.contains(version, prereleases=True) for version in candidates)
 
 
-def merge_requirements(locked: list[Line], own: list[Line]) -> str:
+def merge_requirements(locked: list[RequirementLine], own: list[RequirementLine]) -> str:
     """Return a requirements file with both; the versions that the owner asks for replace ours.
 
     pip refuses a file in which only some requirements have a hash, so if one lacks it, all are left out.
@@ -94,14 +94,14 @@ def merge_requirements(locked: list[Line], own: list[Line]) -> str:
     kept = [line for line in locked if line.package not in pinned]
     kept = [line for line in kept if not any(contradict(line, other) for other in own)]
     if any(line.lacks_hash for line in (*kept, *own)):
-        kept = [Line(line.requirement) for line in kept]
+        kept = [RequirementLine(line.requirement) for line in kept]
         own = [_remove_hashes(line) for line in own]
     return "".join(f"{line.text}\n" for line in (*kept, *own))
 
 
-def _remove_hashes(line: Line) -> Line:
+def _remove_hashes(line: RequirementLine) -> RequirementLine:
     """Return one of the owner's lines without its hashes, but with its comment."""
     if not _HASH.search(line.text):
         return line
     comment = _COMMENT.search(line.text)
-    return Line(f"{line.requirement}  {comment[0]}" if comment else line.requirement)
+    return RequirementLine(f"{line.requirement}  {comment[0]}" if comment else line.requirement)

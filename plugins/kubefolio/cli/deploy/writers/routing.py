@@ -9,7 +9,7 @@ from statistics import multimode
 from typing import Any
 
 from kubefolio.cli.deploy.writers.cluster import read_object
-from kubefolio.cli.deploy.writers.entrances import Entrance
+from kubefolio.cli.deploy.writers.entrances import EntranceChoice
 from kubefolio.facts.network import GatewayListener, Route
 from kubefolio.facts.routing import Middleware
 from kubefolio.integrations.external_dns import spell_annotation
@@ -56,7 +56,7 @@ class Routing:
     """The Ingress or IngressRoute that the site's is modelled on."""
 
 
-def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None) -> Routing:
+def plan_routing(entrance: EntranceChoice, address: str, namespace: str, cluster: KubernetesSettings | None) -> Routing:
     """Return how to expose an address through an entrance. `cluster` is asked for details that facts don't have."""
     if entrance.kind == "Gateway":
         gateway = read_object(cluster, "Gateway", *entrance.name.split("/"))
@@ -73,7 +73,7 @@ def plan_routing(entrance: Entrance, address: str, namespace: str, cluster: Kube
 
 
 def _read_host_redirects(
-    entrance: Entrance, address: str, namespace: str, cluster: KubernetesSettings | None
+    entrance: EntranceChoice, address: str, namespace: str, cluster: KubernetesSettings | None
 ) -> list[dict[str, Any]]:
     """Return the neighbours' redirects to HTTPS as HTTPRoute specs for an address; none if one already covers it."""
     specs = []
@@ -118,7 +118,7 @@ def _build_redirect(api_version: str, kind: str, spec: dict[str, Any]) -> dict[s
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": _REDIRECT_NAME}, "spec": spec}
 
 
-def _plan_http_route(entrance: Entrance, gateway: dict[str, Any], address: str, namespace: str) -> Routing:
+def _plan_http_route(entrance: EntranceChoice, gateway: dict[str, Any], address: str, namespace: str) -> Routing:
     gateway_namespace, name = entrance.name.split("/")
     values = {"gateway": {"enabled": True, "name": name, "namespace": gateway_namespace}}
     listeners = _list_listeners(entrance, address)
@@ -144,7 +144,7 @@ def _plan_http_route(entrance: Entrance, gateway: dict[str, Any], address: str, 
     return Routing(values, warning=f"{refusal}. Add it to allowedRoutes of the listener {chosen[0].name}")
 
 
-def _list_listeners(entrance: Entrance, address: str) -> list[GatewayListener]:
+def _list_listeners(entrance: EntranceChoice, address: str) -> list[GatewayListener]:
     """Return the listeners for an address: HTTPS first, and then the closest host name, which gets its requests."""
 
     def rank(listener: GatewayListener) -> tuple[bool, int]:
@@ -155,7 +155,7 @@ def _list_listeners(entrance: Entrance, address: str) -> list[GatewayListener]:
     return sorted(matching, key=rank, reverse=True)
 
 
-def _choose_ports(entrance: Entrance, address: str) -> frozenset[int]:
+def _choose_ports(entrance: EntranceChoice, address: str) -> frozenset[int]:
     """Return the ports that most neighbours use; empty for all. Names won't do: each host may have a listener."""
     secure = frozenset(listener.port for listener in entrance.listeners if listener.protocol == "HTTPS")
     usual = multimode(_find_ports(entrance, route) for route in entrance.list_models(address))
@@ -164,7 +164,7 @@ def _choose_ports(entrance: Entrance, address: str) -> frozenset[int]:
     return secure if entrance.has_http_redirect else frozenset()
 
 
-def _find_ports(entrance: Entrance, route: Route) -> frozenset[int]:
+def _find_ports(entrance: EntranceChoice, route: Route) -> frozenset[int]:
     """Return the ports of the listeners that a route asks for; empty if it takes all."""
     ports = set[int]()
     for parent in route.parent_refs:

@@ -16,7 +16,7 @@ from kubefolio.cli.deploy.writers import cluster
 from kubefolio.cli.deploy.writers.layout import find_application, find_values
 from kubefolio.cli.deploy.writers.pipelines import keeps_cache
 from kubefolio.cli.deploy.writers.placement import Placement, find_claim, plan_placement, plan_replicas
-from kubefolio.cli.deploy.writers.repository import Repository, find_remote, name_image, to_https
+from kubefolio.cli.deploy.writers.repository import SiteRepository, find_remote, name_image, to_https
 from kubefolio.cli.deploy.writers.routing import Routing
 from kubefolio.collect.reading.collected import name_collector
 from kubefolio.config.settings import SourcesSettings
@@ -36,7 +36,7 @@ _HTTP = ("https://", "http://")
 
 
 @frozen
-class Target:
+class DeployTarget:
     """Where a site will run, and what it reads."""
 
     address: str
@@ -51,7 +51,7 @@ class Target:
 
 
 def render_settings(
-    target: Target, name: str, repository: str, folder: str = ".", way: str = "argocd"
+    target: DeployTarget, name: str, repository: str, folder: str = ".", way: str = "argocd"
 ) -> dict[str, str]:
     """Return the Application and the values of a release by path. `folder` is the site's in its repository."""
     is_live = way != "image"
@@ -67,7 +67,7 @@ def render_settings(
     context = {
         "application": find_application(),
         "values": find_values(),
-        "locate": Repository(repository, folder).locate,
+        "locate": SiteRepository(repository, folder).locate,
         "is_live": is_live,
         "is_private": target.is_private,
         "collector": name_collector(folder) if is_collector else "",
@@ -100,7 +100,7 @@ def render_settings(
 
 
 def choose_placement(
-    target: Target, way: str, release: str, namespace: str, connection: KubernetesSettings | None = None
+    target: DeployTarget, way: str, release: str, namespace: str, connection: KubernetesSettings | None = None
 ) -> Placement:
     """Return the volume and the replicas of a release. `connection` is asked for details that facts don't have."""
     if way == "image":
@@ -149,7 +149,7 @@ def namespace_of(url: str) -> str:
             return ""
 
 
-def _find_proxy_namespaces(target: Target) -> set[str]:
+def _find_proxy_namespaces(target: DeployTarget) -> set[str]:
     """Return where the proxy runs that takes the site's route; empty if that isn't known."""
     model = target.routing.model
     if model is None:
@@ -163,7 +163,7 @@ def _find_proxy_namespaces(target: Target) -> set[str]:
     return namespaces
 
 
-def _choose_istio(target: Target, prometheus: str, tunnels: Sequence[str]) -> dict[str, Any]:
+def _choose_istio(target: DeployTarget, prometheus: str, tunnels: Sequence[str]) -> dict[str, Any]:
     """Return the values for the mesh; empty if nothing that the site talks to is in it."""
     callers = _find_proxy_namespaces(target) or {""}  # an unknown proxy counts as outside the mesh
     called = {namespace_of(url) for url in (prometheus, *tunnels) if url}

@@ -15,13 +15,13 @@ from kubefolio.model.applications import Application
 from kubefolio.model.verdict import Shown
 from kubefolio.model.version import Version
 from kubefolio.privacy.aliases import if_public
-from kubefolio.rendering.components.condition import Condition
+from kubefolio.rendering.components.condition import ApplicationState
 from kubefolio.rendering.components.encode import format_day
 from kubefolio.rendering.components.labels import Labels
 from kubefolio.rendering.components.version import show_commit_tag
 from kubefolio.rendering.pages.application.storage import name_claim
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Detail, Note, describe_total_size, format_chart, name_namespace
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.parts import Detail, HeadedNote, describe_total_size, format_chart, name_namespace
 from kubefolio.rendering.pages.search_terms import list_namespaces, list_served_hosts
 from kubefolio.support.language import tr
 
@@ -42,24 +42,24 @@ class RecentChange(NamedTuple):
     revision: str
 
 
-def list_release_facts(world: World, application: Application) -> Iterator[Detail]:
+def list_release_facts(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield its version, else its image's tag or its chart, and when it was deployed."""
-    yield from describe_version(world, application)
+    yield from describe_version(page_data, application)
     if application.gitops and application.gitops.deployed_at:
-        yield Detail(tr("Last deployed"), format_day(application.gitops.deployed_at, world.observed_at, clock=True))
+        yield Detail(tr("Last deployed"), format_day(application.gitops.deployed_at, page_data.observed_at, clock=True))
 
 
-def describe_version(world: World, application: Application) -> Iterator[Detail]:
+def describe_version(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield an application's version, else its image's tag or its chart."""
     if isinstance(application.version_verdict, Shown):
-        yield Detail(tr("Version"), _word_version(application.version_verdict.value, world.conditions[application]))
+        yield Detail(tr("Version"), _word_version(application.version_verdict.value, page_data.conditions[application]))
     elif tag := show_commit_tag(application):
         yield Detail(tr("Image tag"), tag)
-    elif world.has_cluster and application.charts:
+    elif page_data.has_cluster and application.charts:
         yield Detail(tr("Chart"), ", ".join(map(format_chart, application.charts)))
 
 
-def _word_version(version: Version, condition: Condition) -> str:
+def _word_version(version: Version, condition: ApplicationState) -> str:
     if version.is_pending:
         return tr("None runs; {version} hasn't started", version=version.number)
     if condition.wanted:
@@ -71,7 +71,7 @@ def _word_version(version: Version, condition: Condition) -> str:
     return version.number
 
 
-def list_declared_facts(world: World, application: Application) -> Iterator[Detail]:
+def list_declared_facts(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield the key facts of a site without a cluster."""
     if application.environments:
         label = tr("Environment") if len(application.environments) == 1 else tr("Environments")
@@ -84,27 +84,29 @@ def list_declared_facts(world: World, application: Application) -> Iterator[Deta
     if history and history.last_changed_at:
         is_of_release = history.kind == "HelmRelease"  # the objects beside it may have changed later
         label = tr("HelmRelease last changed") if is_of_release else tr("Last changed in Git")
-        yield Detail(label, format_day(history.last_changed_at, world.observed_at))
+        yield Detail(label, format_day(history.last_changed_at, page_data.observed_at))
 
 
-def warn_of_sync(application: Application) -> Iterator[Note]:
+def warn_of_sync(application: Application) -> Iterator[HeadedNote]:
     """Yield a warning if its controller can't deploy it."""
     result = application.gitops.last_sync if application.gitops else None
     by = application.deployed_by
     if result == "failed":
-        yield Note(tr("The last sync failed"), tr("{by} couldn't finish deploying it.", by=by))
+        yield HeadedNote(tr("The last sync failed"), tr("{by} couldn't finish deploying it.", by=by))
     elif result == "waiting":
-        yield Note(tr("It's waiting for a dependency"), tr("{by} deploys no changes until that is ready.", by=by))
+        yield HeadedNote(tr("It's waiting for a dependency"), tr("{by} deploys no changes until that is ready.", by=by))
     elif result == "no-source":
-        yield Note(tr("Its source isn't available"), tr("{by} can't fetch or render what it should deploy.", by=by))
+        yield HeadedNote(
+            tr("Its source isn't available"), tr("{by} can't fetch or render what it should deploy.", by=by)
+        )
 
 
-def warn_of_drift(world: World, application: Application) -> Iterator[Note]:
+def warn_of_drift(page_data: PageData, application: Application) -> Iterator[HeadedNote]:
     """Yield a warning if the cluster differs from Git."""
-    condition = world.conditions[application]
+    condition = page_data.conditions[application]
     if condition.git == "other":
         text = tr("Differs from Git") if condition.tone in ("bad", "warn") else f"{condition.why}."
-        yield Note(tr("It isn't what Git asks for"), text)
+        yield HeadedNote(tr("It isn't what Git asks for"), text)
 
 
 def list_commits(application: Application) -> tuple[Commit, ...]:
@@ -114,17 +116,17 @@ def list_commits(application: Application) -> tuple[Commit, ...]:
     return ()
 
 
-def list_changes(world: World, application: Application) -> list[RecentChange]:
+def list_changes(page_data: PageData, application: Application) -> list[RecentChange]:
     """Return its newest pod, deployments and commits, the latest first."""
     changes = []
 
     def add(at: datetime | None, what: str, revision: str = "") -> None:
         if at:
-            changes.append(RecentChange(at, format_day(at, world.observed_at, clock=True), what, revision))
+            changes.append(RecentChange(at, format_day(at, page_data.observed_at, clock=True), what, revision))
 
     if started := [pod for pod in application.pods if pod.started_at]:
         newest = max(started, key=lambda pod: (pod.started_at, pod.name))
-        if newest is world.conditions[application].pod and newest.restarts:
+        if newest is page_data.conditions[application].pod and newest.restarts:
             add(newest.started_at, tr("Started a new pod, which has crashed since"))
         else:
             add(newest.started_at, tr("Started a new pod"))

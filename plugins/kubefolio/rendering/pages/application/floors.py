@@ -22,8 +22,13 @@ from kubefolio.model.version import COMMIT
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.condition import REASONS
 from kubefolio.rendering.pages.application.delivery import short_revision
-from kubefolio.rendering.pages.application.storage import Volume, count_nfs_mounts, describe_nfs_mounts, describe_volume
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.application.storage import (
+    VolumeGauge,
+    count_nfs_mounts,
+    describe_nfs_mounts,
+    describe_volume,
+)
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import format_more, join_known
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known, trn
@@ -48,7 +53,7 @@ class Part:
     state: str = ""
     """Why it fails, in a word."""
     is_open: bool = False
-    volumes: tuple[Volume, ...] = ()
+    volumes: tuple[VolumeGauge, ...] = ()
 
 
 @frozen
@@ -81,23 +86,23 @@ class _Placement:
         return str(self.workload.name if self.workload else self.pods[0].name)
 
 
-_Volumes = Mapping[tuple[str, str], Volume]
+_Volumes = Mapping[tuple[str, str], VolumeGauge]
 """Volumes by namespace and name of their claim."""
 
 
-def list_floors(world: World, application: Application) -> tuple[Floor, ...]:
+def list_floors(page_data: PageData, application: Application) -> tuple[Floor, ...]:
     """Return the floors, the exposed ones first."""
-    volumes: _Volumes = {(claim.namespace, claim.name): _draw_volume(world, claim) for claim in application.claims}
+    volumes: _Volumes = {(claim.namespace, claim.name): _draw_volume(page_data, claim) for claim in application.claims}
     if not application.is_local:
         return _list_declared_floors(application, volumes)
-    floors = _list_running_floors(world, application, volumes)
+    floors = _list_running_floors(page_data, application, volumes)
     return tuple(sorted(floors, key=lambda floor: not floor.is_open))
 
 
-def _draw_volume(world: World, claim: VolumeClaim) -> Volume:
+def _draw_volume(page_data: PageData, claim: VolumeClaim) -> VolumeGauge:
     name = "" if claim.named_by else if_public(claim.name)
-    volume = replace(describe_volume(world, claim), name=name)
-    return replace(volume, storage_class=name_class(claim)) if world.site.is_private else volume
+    volume = replace(describe_volume(page_data, claim), name=name)
+    return replace(volume, storage_class=name_class(claim)) if page_data.site.is_private else volume
 
 
 def _list_declared_floors(application: Application, volumes: _Volumes) -> tuple[Floor, ...]:
@@ -143,24 +148,24 @@ def _find_user(claim: str, parts: list[Part]) -> int:
     return next((index for index, part in enumerate(parts) if part.name in images), 0)
 
 
-def _list_running_floors(world: World, application: Application, volumes: _Volumes) -> Iterator[Floor]:
+def _list_running_floors(page_data: PageData, application: Application, volumes: _Volumes) -> Iterator[Floor]:
     """Yield each node with its workloads, exposed ones first; then the workloads without a node."""
     doors = _list_exposing_services(application)
     room = MAX_PARTS
-    for name, placements in _place_workloads(world, application).items():
-        parts = [_describe_part(world, placement, application.version, doors, volumes) for placement in placements]
+    for name, placements in _place_workloads(page_data, application).items():
+        parts = [_describe_part(page_data, placement, application.version, doors, volumes) for placement in placements]
         parts = [_shorten(part, application.name) for part in parts]
         parts.sort(key=lambda part: not part.is_open)
-        yield Floor(name or _label_without_node(world, application), _fit(parts, room))
+        yield Floor(name or _label_without_node(page_data, application), _fit(parts, room))
         room = max(1, room - len(parts))
 
 
-def _place_workloads(world: World, application: Application) -> dict[str, list[_Placement]]:
+def _place_workloads(page_data: PageData, application: Application) -> dict[str, list[_Placement]]:
     """Return what stands on each floor, by the floor's name."""
     by_key = {key_of(workload): workload for workload in application.workloads}
     owners = {}
     for key in by_key:
-        for pod in world.pods.get(key, ()):
+        for pod in page_data.pods.get(key, ()):
             owners[id(pod)] = key
 
     floor_names = _name_floors(application.pods)
@@ -212,8 +217,8 @@ def _shorten(part: Part, application: str) -> Part:
     return replace(part, name=part.name.replace(f"{application}-", ""))
 
 
-def _label_without_node(world: World, application: Application) -> str:
-    if isinstance(world.facts.pods.value, Missing):
+def _label_without_node(page_data: PageData, application: Application) -> str:
+    if isinstance(page_data.facts.pods.value, Missing):
         return tr("Pods were not read")
     if any(map(_is_waiting, application.pods)):
         return tr("Not on a node")
@@ -226,10 +231,12 @@ def _is_waiting(pod: Pod) -> bool:
     return pod.phase == "Pending" and not pod.node
 
 
-def _describe_part(world: World, placement: _Placement, version: str, doors: list[Service], volumes: _Volumes) -> Part:
+def _describe_part(
+    page_data: PageData, placement: _Placement, version: str, doors: list[Service], volumes: _Volumes
+) -> Part:
     workload = placement.workload
     shares = describe_nfs_mounts(workload.nfs_mounts) if workload else ()
-    notes = [_describe_version(world, placement, version)]
+    notes = [_describe_version(page_data, placement, version)]
     if len(placement.pods) > 1:
         notes.append(trn("{count} pod", "{count} pods", len(placement.pods)))
     if workload:
@@ -240,19 +247,19 @@ def _describe_part(world: World, placement: _Placement, version: str, doors: lis
     return Part(
         name=placement.name,
         note=join_known(*notes),
-        state=_describe_failure(world, placement.pods),
+        state=_describe_failure(page_data, placement.pods),
         is_open=workload is not None and any(selects(service, workload) for service in doors),
         volumes=tuple(volumes[claim] for claim in dict.fromkeys(claims) if claim in volumes) + shares,
     )
 
 
-def _describe_version(world: World, placement: _Placement, version: str) -> str:
+def _describe_version(page_data: PageData, placement: _Placement, version: str) -> str:
     """Return the tag of the main image, unless it's a commit; for an operator's pod, with the software's name."""
     image = _find_main_image(placement, version)
     if COMMIT.fullmatch(image.tag):
         return ""
-    if not placement.workload and (software := software_catalogue(world.facts).by_name.get(plain(image.name))):
-        return f"{reword(software, world.facts).name} {image.tag}".strip()
+    if not placement.workload and (software := software_catalogue(page_data.facts).by_name.get(plain(image.name))):
+        return f"{reword(software, page_data.facts).name} {image.tag}".strip()
     return image.tag and short_revision(image.tag)
 
 
@@ -271,9 +278,9 @@ def _find_main_image(placement: _Placement, version: str) -> Image:
     return next(iter(with_version or images), parse_image(""))
 
 
-def _describe_failure(world: World, pods: list[Pod]) -> str:
+def _describe_failure(page_data: PageData, pods: list[Pod]) -> str:
     for pod in pods:
-        if pod.node in list_nodes_down(world.facts):
+        if pod.node in list_nodes_down(page_data.facts):
             return tr("Node down")
         if pod.reason in REASONS:
             word, _after_name = REASONS[pod.reason]

@@ -6,7 +6,7 @@ from kubefolio.facts.grouping.members import Bond
 from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.application.grounds import MAX_OBJECTS, Grounds
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.support.language import mark, tr, tr_known
 
@@ -22,7 +22,7 @@ _BONDS: Mapping[Bond, str] = {
 }
 
 
-def explain_grouping(_world: World, application: Application) -> Iterator[Grounds]:
+def explain_grouping(_page_data: PageData, application: Application) -> Iterator[Grounds]:
     """Yield why these objects are one application, the strongest reason first."""
     reasons = [tr_known(words) for bond, words in _BONDS.items() if bond in application.bonds]
     answer, *others = reasons or [tr("Its workloads, and what leads to them")]

@@ -13,39 +13,39 @@ from kubefolio.model.status.health import NO_CLUSTER
 from kubefolio.model.verdict import NotKnown, Shown, Stated
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import name_reach, name_zone
 from kubefolio.support.language import tr, tr_known
 
 
-def explain_exposure(world: World, application: Application) -> Iterator[Grounds]:
+def explain_exposure(page_data: PageData, application: Application) -> Iterator[Grounds]:
     """Yield who can reach an application, and which of its routes ask for sign-in."""
     verdict = application.exposure
     if isinstance(verdict, Shown):
         verdict = replace(verdict, evidence=tuple(step for step in verdict.evidence if not is_hidden(step.name)))
-    note = _write_note(world, application)
-    is_private = world.facts.edition == "private"
-    grounds = explain(tr("Reachable from"), verdict, partial(name_zone, world.site), note, for_owner=is_private)
+    note = _write_note(page_data, application)
+    is_private = page_data.facts.edition == "private"
+    grounds = explain(tr("Reachable from"), verdict, partial(name_zone, page_data.site), note, for_owner=is_private)
     if isinstance(verdict, Stated) and is_inferred(application.ways):
         grounds = replace(grounds, note=tr("Inferred from the owner's list of what's public."))
     elif application.zone == "unknown":
-        grounds = replace(grounds, answer=name_reach(world, application))
+        grounds = replace(grounds, answer=name_reach(page_data, application))
     if isinstance(verdict, NotKnown) and verdict.reason == NO_CLUSTER.reason:  # the top of the page says so
         grounds = replace(grounds, note="")
     yield grounds
-    if world.site.shows_gaps:
+    if page_data.site.shows_gaps:
         yield from _explain_sign_in(application)
         yield from _explain_closed_routes(application)
 
 
-def _write_note(world: World, application: Application) -> str:
+def _write_note(page_data: PageData, application: Application) -> str:
     if has_guessed_exposure(application):
         return tr("A guess from the values of a chart that wasn't rendered.")
     if is_only_entrance(application.ways):
         return tr("It is a gateway for other applications.")
     if application.zone == "network":
         return tr("A port that a router forwards would not show here.")
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         return tr("As declared in Git.")
     if application.zone != "inside":
         return ""

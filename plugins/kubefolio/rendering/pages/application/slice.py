@@ -6,11 +6,11 @@ from kubefolio.facts.network import Zone
 from kubefolio.model.applications import Application
 from kubefolio.model.reach.dead_ends import is_cut_off
 from kubefolio.rendering.pages.application.floors import Floor, Part, list_floors
-from kubefolio.rendering.pages.application.storage import Backup, describe_backup
+from kubefolio.rendering.pages.application.storage import LastBackup, describe_backup
 from kubefolio.rendering.pages.application.whereabouts import list_addresses
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import (
-    Access,
+    ExposedWay,
     list_access,
     list_guards,
     list_hosts,
@@ -39,7 +39,7 @@ class Slice:
     """What protects it."""
     floors: tuple[Floor, ...]
     """Exposed floors and parts come first, so the door is drawn above the very first part."""
-    copy: Backup | None
+    copy: LastBackup | None
     is_cut_off: bool = False
     """Whether no request from that zone reaches a pod."""
 
@@ -49,25 +49,25 @@ class Slice:
         return sum(len(floor.parts) for floor in self.floors) <= _FEW_PARTS
 
 
-def draw_slice(world: World, one: Application) -> Slice | None:
+def draw_slice(page_data: PageData, one: Application) -> Slice | None:
     """Return the diagram of an application; None if nothing runs in this cluster and Git has too little to draw."""
-    floors = list_floors(world, one)
+    floors = list_floors(page_data, one)
     if not floors:
         return None
     ways = _list_ways_in(one)
-    addresses = list_addresses(world, one) if ways else []
-    shows_gaps = one.is_local and world.site.shows_gaps
-    guards = list_guards(world, one) if shows_gaps else None
+    addresses = list_addresses(page_data, one) if ways else []
+    shows_gaps = one.is_local and page_data.site.shows_gaps
+    guards = list_guards(page_data, one) if shows_gaps else None
     is_dead = is_cut_off([way for way in one.ways if way.is_rejected or way.zone == one.zone])
     if ways and is_dead and not floors[0].is_open:
         floors = (_draw_dead_end(one), *floors)
     return Slice(
         zone=one.zone,
-        door=name_zone(world.site, one.zone) if ways else "",
+        door=name_zone(page_data.site, one.zone) if ways else "",
         ways=(*_name_hosts(list_hosts(ways) or addresses), name_doors(ways)),
         wall=", ".join(guards or ()),
         floors=floors,
-        copy=describe_backup(world, one),
+        copy=describe_backup(page_data, one),
         is_cut_off=is_dead,
     )
 
@@ -78,7 +78,7 @@ def _draw_dead_end(application: Application) -> Floor:
     return Floor("Service", (Part(", ".join(sorted(names)), "", tr("Reaches no pod"), is_open=True),))
 
 
-def _list_ways_in(application: Application) -> list[Access]:
+def _list_ways_in(application: Application) -> list[ExposedWay]:
     if application.zone == "inside":
         return []
     ways = list_access(application)

@@ -10,7 +10,7 @@ from kubefolio.facts.kind_names import split_entry
 from kubefolio.facts.reference import ImageName
 from kubefolio.model.applications import Application
 from kubefolio.rendering.pages.application.storage import name_claim
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import Detail, name_first
 from kubefolio.rendering.pages.search_terms import list_served_hosts
 from kubefolio.rendering.reference.shown import ShownLists, open_lists
@@ -20,15 +20,15 @@ _MAX_NAMES = 8
 _WITH_ROWS = (*RUNNING_KINDS, "Service", "PersistentVolumeClaim")
 
 
-def list_unlisted(world: World, application: Application) -> Iterator[Detail]:
+def list_unlisted(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield an application's images, volumes, hosts and other objects that have no row in the reference lists."""
-    lists = open_lists(world)
+    lists = open_lists(page_data)
     yield from _list_images_without_row(lists, application)
     if not application.is_local:  # as when Argo CD deploys it to another cluster, whose objects aren't read
         yield from _list_volumes_without_row(lists, application)
-        if world.has_cluster:  # from Git alone, its hosts have rows
+        if page_data.has_cluster:  # from Git alone, its hosts have rows
             yield from (Detail(tr("Host"), host) for host in list_served_hosts(application))
-    if world.site.is_private and application.gitops:
+    if page_data.site.is_private and application.gitops:
         names_by_kind = defaultdict(list)
         of_named_kinds = set(_list_named_objects(lists, application))
         for child in application.gitops.objects:

@@ -7,19 +7,19 @@ from kubefolio.measures.availability.beginning import find_creation
 from kubefolio.measures.availability.objective import measure_hosts
 from kubefolio.model.applications import Application
 from kubefolio.model.hosts import list_own_hosts
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.language import tr
 
 DAYS = 30
 
 
-def describe_uptime(world: World, application: Application) -> str:
+def describe_uptime(page_data: PageData, application: Application) -> str:
     """Return a sentence about its last days; empty unless a probe watches a host that's only this application's."""
-    hosts = list_own_hosts(world.facts, application)
-    services = next((objective for objective in world.site.catalogue.objectives if objective.id == "probes"), None)
+    hosts = list_own_hosts(page_data.facts, application)
+    services = next((objective for objective in page_data.site.catalogue.objectives if objective.id == "probes"), None)
     if not hosts or services is None:
         return ""
-    taken = measure_hosts(world.facts, services, hosts, DAYS, application.namespace, find_creation(application))
+    taken = measure_hosts(page_data.facts, services, hosts, DAYS, application.namespace, find_creation(application))
     if isinstance(taken.value, Missing):
         return ""
     if taken.qualifier:

@@ -14,9 +14,9 @@ from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.model.usage.pods import list_running
-from kubefolio.rendering.components.chart import Mark, Window, draw_chart
+from kubefolio.rendering.components.chart import ChartWindow, LevelLine, draw_chart
 from kubefolio.rendering.components.usage import Use
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, Resource, read_amount
 from kubefolio.rendering.pages.metrics.rankings import list_measured_volumes
 from kubefolio.rendering.pages.parts import format_size
@@ -33,20 +33,20 @@ class UsageChart(NamedTuple):
     drawing: Markup
 
 
-def list_usage_charts(world: World, application: Application) -> Iterator[UsageChart]:
+def list_usage_charts(page_data: PageData, application: Application) -> Iterator[UsageChart]:
     """Yield the charts that have data. The lines of requests and limits belong to the audit."""
-    if not world.facts.queries.origin.observed_at:
+    if not page_data.facts.queries.origin.observed_at:
         return
-    window = world.find_week(STEP_OF_USE_S)
-    running = list_running(application.pods) if world.site.shows_gaps else []
-    for resource, use in zip((CPU, MEMORY), world.usage[application], strict=False):
+    window = page_data.find_week(STEP_OF_USE_S)
+    running = list_running(application.pods) if page_data.site.shows_gaps else []
+    for resource, use in zip((CPU, MEMORY), page_data.usage[application], strict=False):
         if not use.step_s:  # the query has no answer, or there's only the current value
             continue
-        now = read_amount(resource, world.current_usage.get(application))
+        now = read_amount(resource, page_data.current_usage.get(application))
         amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
         title = tr_known(use.title)
-        peaks = world.peaks.get((application, resource.name))
-        points = _choose_points(world, resource, use, peaks)
+        peaks = page_data.peaks.get((application, resource.name))
+        points = _choose_points(page_data, resource, use, peaks)
         # The query for peaks may have failed, but the week's highest value is at least the present one.
         if now and not peaks and all(now.value > point.value for point in points):
             peaks = Peaks(is_partial=True)
@@ -54,23 +54,25 @@ def list_usage_charts(world: World, application: Application) -> Iterator[UsageC
         headline = now.value if now else 0
         if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):
             yield UsageChart(title, amount, "", drawing)
-    if world.volume_weeks and application.claims:
-        yield from _chart_fullest_volume(world, application, window)
+    if page_data.volume_weeks and application.claims:
+        yield from _chart_fullest_volume(page_data, application, window)
 
 
-def _choose_points(world: World, resource: Resource, use: Use, peaks: Peaks | None) -> tuple[Point, ...]:
+def _choose_points(page_data: PageData, resource: Resource, use: Use, peaks: Peaks | None) -> tuple[Point, ...]:
     """Return the week's reliable points, or without any, its highest peak."""
     points = () if isinstance(use.points, Missing) else use.points
-    if resource is CPU and world.partly_watched:  # an average of which Prometheus missed a part would look like a dip
-        points = tuple(point for point in points if point.at not in world.partly_watched)
+    if (
+        resource is CPU and page_data.partly_watched
+    ):  # an average of which Prometheus missed a part would look like a dip
+        points = tuple(point for point in points if point.at not in page_data.partly_watched)
     if peaks and not points:  # a short job runs between two points
         return (max(peaks.points, key=lambda point: point.value),)
     return points
 
 
-def _chart_fullest_volume(world: World, application: Application, window: Window) -> Iterator[UsageChart]:
-    volume = max(list_measured_volumes(world, application), key=lambda volume: volume.fullness, default=None)
-    if volume and (week := world.volume_weeks.get((volume.claim.namespace, volume.claim.name))):
+def _chart_fullest_volume(page_data: PageData, application: Application, window: ChartWindow) -> Iterator[UsageChart]:
+    volume = max(list_measured_volumes(page_data, application), key=lambda volume: volume.fullness, default=None)
+    if volume and (week := page_data.volume_weeks.get((volume.claim.namespace, volume.claim.name))):
         detail = tr("of {size}", size=format_size(volume.measured_size))
         if volume.own_bytes is None:
             detail = f"{detail}, {tr('whole file system')}"
@@ -78,10 +80,10 @@ def _chart_fullest_volume(world: World, application: Application, window: Window
         yield UsageChart(volume.claim.name, format_size(volume.used or 0), detail, drawing)
 
 
-def _list_marks(resource: Resource, pods: Sequence[Pod]) -> Iterator[Mark]:
+def _list_marks(resource: Resource, pods: Sequence[Pod]) -> Iterator[LevelLine]:
     """Yield what the pods request now, and their limit if every container has one."""
     if requested := resource.add_requests(pods):
-        yield Mark("requested", requested, tr("Requested {amount}", amount=resource.format(requested)))
+        yield LevelLine("requested", requested, tr("Requested {amount}", amount=resource.format(requested)))
     limits = [size.cpu_limit if resource is CPU else size.memory_limit for pod in pods for size in pod.sizes]
     if limits and all(limits) and all(pod.sizes for pod in pods):
-        yield Mark("limit", exact_sum(limits), tr("Limit {amount}", amount=resource.format(exact_sum(limits))))
+        yield LevelLine("limit", exact_sum(limits), tr("Limit {amount}", amount=resource.format(exact_sum(limits))))

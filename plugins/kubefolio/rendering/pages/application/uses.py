@@ -12,8 +12,8 @@ from kubefolio.model.dependencies.edges import Reason
 from kubefolio.model.dependencies.start import index_awaited
 from kubefolio.rendering.components.encode import sentence
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.rendering.pages.uses import link_some, link_target, name_role
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr
@@ -38,7 +38,7 @@ _CALLS: Mapping[Reason, str] = {"address": mark("May call its Service"), "endpoi
 class Neighbours:
     """One side of the diagram."""
 
-    cards: list[Note]
+    cards: list[HeadedNote]
     others: Markup
 
 
@@ -54,28 +54,31 @@ class Uses:
     """The dependencies page; empty if the site has none."""
 
 
-def describe_uses(world: World, application: Application, page: str) -> Uses | None:
+def describe_uses(page_data: PageData, application: Application, page: str) -> Uses | None:
     """Return an application's neighbours; None if none was found, which doesn't mean that it has none."""
-    incoming = world.dependencies.used_by(application)
-    outgoing = world.dependencies.uses(application)
-    starts_after = _describe_start(world, application, page)
+    incoming = page_data.dependencies.used_by(application)
+    outgoing = page_data.dependencies.uses(application)
+    starts_after = _describe_start(page_data, application, page)
     if not (incoming or outgoing or starts_after):
         return None
     return Uses(
-        used_by=_list_neighbours(world, application, incoming, page),
-        uses=_list_neighbours(world, application, outgoing, page),
+        used_by=_list_neighbours(page_data, application, incoming, page),
+        uses=_list_neighbours(page_data, application, outgoing, page),
         starts_after=starts_after,
         sources=_name_sources([*incoming, *outgoing]),
-        link=relative(page, f"{world.root}{DEPENDENCIES}") if world.site.places.has(DEPENDENCIES) else "",
+        link=relative(page, f"{page_data.root}{DEPENDENCIES}") if page_data.site.places.has(DEPENDENCIES) else "",
     )
 
 
-def _list_neighbours(world: World, application: Application, edges: Sequence[Dependency], page: str) -> Neighbours:
+def _list_neighbours(
+    page_data: PageData, application: Application, edges: Sequence[Dependency], page: str
+) -> Neighbours:
     ends = [edge.used if edge.user is application else edge.user for edge in edges]
     cards = [
-        Note(link_target(world, end, page), _explain(edge)) for end, edge in zip(ends[:MAX_CARDS], edges, strict=False)
+        HeadedNote(link_target(page_data, end, page), _explain(edge))
+        for end, edge in zip(ends[:MAX_CARDS], edges, strict=False)
     ]
-    return Neighbours(cards, link_some(world, ends[MAX_CARDS:], page, MAX_LINKS))
+    return Neighbours(cards, link_some(page_data, ends[MAX_CARDS:], page, MAX_LINKS))
 
 
 def _explain(edge: Dependency) -> str:
@@ -85,10 +88,10 @@ def _explain(edge: Dependency) -> str:
     return tr(_REASONS[edge.reason], role=role) if edge.reason in _REASONS else role
 
 
-def _describe_start(world: World, application: Application, page: str) -> Markup:
-    awaited = [other for other in index_awaited(world.facts)[application] if not other.is_hidden]
+def _describe_start(page_data: PageData, application: Application, page: str) -> Markup:
+    awaited = [other for other in index_awaited(page_data.facts)[application] if not other.is_hidden]
     if awaited:
-        return sentence("Starts after {names}.", names=link_some(world, awaited, page, MAX_AWAITED))
+        return sentence("Starts after {names}.", names=link_some(page_data, awaited, page, MAX_AWAITED))
     return Markup()
 
 

@@ -12,13 +12,13 @@ from kubefolio.model.status.drift import Comparison
 from kubefolio.model.status.health import Health
 from kubefolio.model.verdict import Shown
 from kubefolio.rendering.pages.application.grounds import Grounds, explain
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.language import tr, tr_known
 
 
-def explain_running(world: World, application: Application) -> Iterator[Grounds]:
+def explain_running(page_data: PageData, application: Application) -> Iterator[Grounds]:
     """Yield what the verdicts on a running application rest on."""
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         if has_guessed_version(application):
             yield Grounds(
                 tr("Version"),
@@ -30,7 +30,7 @@ def explain_running(world: World, application: Application) -> Iterator[Grounds]
     note = _describe_look(health.value) if isinstance(health, Shown) else ""
     if _is_controller_waiting(application):
         note += " " + tr("{controller} still reports it as Progressing.", controller=application.deployed_by)
-    yield explain(tr("Health"), health, lambda _: world.conditions[application].word, note.strip())
+    yield explain(tr("Health"), health, lambda _: page_data.conditions[application].word, note.strip())
 
     version = application.version_verdict
     note = ""

@@ -14,7 +14,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.guesses import has_guessed_version
 from kubefolio.model.software import describe
 from kubefolio.privacy.aliases import if_public
-from kubefolio.rendering.components.condition import Condition
+from kubefolio.rendering.components.condition import ApplicationState
 from kubefolio.rendering.components.encode import encode, fill
 from kubefolio.rendering.components.links import CHECKS, relative, team_page
 from kubefolio.rendering.pages.application.delivery import (
@@ -56,8 +56,8 @@ from kubefolio.rendering.pages.application.usage import UsageChart, list_usage_c
 from kubefolio.rendering.pages.application.uses import Uses, describe_uses
 from kubefolio.rendering.pages.application.verdicts import explain_running
 from kubefolio.rendering.pages.application.whereabouts import describe_last_run, list_whereabouts
-from kubefolio.rendering.pages.base import Page, World
-from kubefolio.rendering.pages.parts import Detail, Note
+from kubefolio.rendering.pages.base import Page, PageData
+from kubefolio.rendering.pages.parts import Detail, HeadedNote
 from kubefolio.rendering.pages.search_terms import list_keywords
 from kubefolio.rendering.pages.traffic import TrafficView, describe_traffic
 from kubefolio.rendering.reference.application import render_own_rows, render_place
@@ -68,7 +68,7 @@ from kubefolio.support.language import tr, tr_known
 MAX_KEY_FACTS = 4
 MAX_NOTES = 3
 NEEDS = fields_of("kubernetes", "gitops", "prometheus")
-_EXPLAINERS: tuple[Callable[[World, Application], Iterator[Grounds]], ...] = (
+_EXPLAINERS: tuple[Callable[[PageData, Application], Iterator[Grounds]], ...] = (
     explain_running,
     explain_exposure,
     explain_backups,
@@ -84,7 +84,7 @@ class CheckResults:
     counted: int
     link: str
     """The checks page; empty if the site has none."""
-    next_steps: list[Note]
+    next_steps: list[HeadedNote]
     kept: list[str]
     """Titles of the checks that it passes."""
 
@@ -99,7 +99,7 @@ class ApplicationView:
     what: str
     """What it's for."""
     team: Markup
-    condition: Condition
+    condition: ApplicationState
     as_of: datetime | None
     is_declared: bool
     """Whether only Git was read."""
@@ -111,7 +111,7 @@ class ApplicationView:
     gaps_label: str
     short: tuple[Detail, ...]
     """The key facts."""
-    notes: tuple[Note, ...]
+    notes: tuple[HeadedNote, ...]
     changes: list[RecentChange]
     checks: CheckResults | None
     objects: int
@@ -130,59 +130,63 @@ class ApplicationView:
     """Its URL, namespace, version and folder in Git, as HTML."""
     rows: str = ""
     """Its tables of the reference lists, as HTML; empty on a site without them."""
-    outages: tuple[Note, ...] = ()
+    outages: tuple[HeadedNote, ...] = ()
     """Why requests fail, or soon will. `notes` has the other warnings."""
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return a page for each application that isn't hidden."""
-    return tuple(_build_page(world, application, address) for application, address in world.application_pages.items())
+    return tuple(
+        _build_page(page_data, application, address) for application, address in page_data.application_pages.items()
+    )
 
 
-def _build_page(world: World, application: Application, address: str) -> Page:
-    condition = world.conditions[application]
-    at_top = list(describe_version(world, application))
-    key_facts = (fact for fact in _list_key_facts(world, application) if fact not in at_top)
-    counts_objects = world.site.shows_gaps and not has_lists(world)
-    outages = tuple(warn_of_outages(world, application))
-    notes = _list_notes(world, application) if world.site.shows_audit else ()
+def _build_page(page_data: PageData, application: Application, address: str) -> Page:
+    condition = page_data.conditions[application]
+    at_top = list(describe_version(page_data, application))
+    key_facts = (fact for fact in _list_key_facts(page_data, application) if fact not in at_top)
+    counts_objects = page_data.site.shows_gaps and not has_lists(page_data)
+    outages = tuple(warn_of_outages(page_data, application))
+    notes = _list_notes(page_data, application) if page_data.site.shows_audit else ()
     view = ApplicationView(
         name=application.short_name,
         product=application.product,
         what=_describe_purpose(application),
-        team=_link_team(world, application.team, address),
+        team=_link_team(page_data, application.team, address),
         condition=condition,
-        as_of=world.applications_checked_at,
-        is_declared=not world.has_cluster,
+        as_of=page_data.applications_checked_at,
+        is_declared=not page_data.has_cluster,
         elsewhere=bool(application.gitops and not application.is_local),
-        crash=chart_restarts(world, application),
-        clues=list_clues(world, application),
-        slice=draw_slice(world, application),
-        gaps_label=world.site.gaps_label,
+        crash=chart_restarts(page_data, application),
+        clues=list_clues(page_data, application),
+        slice=draw_slice(page_data, application),
+        gaps_label=page_data.site.gaps_label,
         short=tuple(islice(key_facts, MAX_KEY_FACTS - len(at_top))),
         notes=tuple(note for note in notes if note not in outages),
         outages=outages,
-        changes=list_changes(world, application),
-        checks=_summarise_checks(world, application, address),
+        changes=list_changes(page_data, application),
+        checks=_summarise_checks(page_data, application, address),
         objects=len(application.gitops.objects) if application.gitops and counts_objects else 0,
         parts=tuple(
-            detail for detail in _list_parts(world, application) if world.site.is_private or if_public(detail.value)
+            detail
+            for detail in _list_parts(page_data, application)
+            if page_data.site.is_private or if_public(detail.value)
         ),
-        uptime=describe_uptime(world, application),
-        readme=render_readme(world.facts, application),
-        uses=describe_uses(world, application, address),
-        traffic=describe_traffic(world, application),
+        uptime=describe_uptime(page_data, application),
+        readme=render_readme(page_data.facts, application),
+        uses=describe_uses(page_data, application, address),
+        traffic=describe_traffic(page_data, application),
         has_guessed_version=has_guessed_version(application),
         links=tuple(list_links(application)),
-        charts=tuple(list_usage_charts(world, application)),
-        grounds=tuple(_list_grounds(world, application)),
-        place=render_place(world, application),
-        rows=render_own_rows(world, application, address) if has_lists(world) else "",
+        charts=tuple(list_usage_charts(page_data, application)),
+        grounds=tuple(_list_grounds(page_data, application)),
+        place=render_place(page_data, application),
+        rows=render_own_rows(page_data, application, address) if has_lists(page_data) else "",
     )
     headline = f"{application.short_name} {condition.says}".strip()
     description = f"{headline}. {view.what}." if view.what else f"{headline}."
-    keywords = (*list_keywords(world, application), *(link.striptags() for link in view.links))
-    if world.site.is_private:
+    keywords = (*list_keywords(page_data, application), *(link.striptags() for link in view.links))
+    if page_data.site.is_private:
         keywords += tuple(dict.fromkeys(detail.value.replace(",", "") for detail in view.parts))
     return Page(address, "application/page.md.j2", application.short_name, description, view, NEEDS, keywords=keywords)
 
@@ -193,68 +197,68 @@ def _describe_purpose(application: Application) -> str:
     return describe(application.software)
 
 
-def _list_parts(world: World, application: Application) -> Iterator[Detail]:
-    if not has_lists(world):
-        yield from list_details(application, shows_gaps=world.site.shows_gaps, labels=world.site.labels)
+def _list_parts(page_data: PageData, application: Application) -> Iterator[Detail]:
+    if not has_lists(page_data):
+        yield from list_details(application, shows_gaps=page_data.site.shows_gaps, labels=page_data.site.labels)
         return
     yield from list_deployment_details(application)
-    yield from list_unlisted(world, application)
-    yield from list_whereabouts(world, application)
+    yield from list_unlisted(page_data, application)
+    yield from list_whereabouts(page_data, application)
 
 
-def _link_team(world: World, team: str, address: str) -> Markup:
+def _link_team(page_data: PageData, team: str, address: str) -> Markup:
     if not team:
         return Markup()
-    link = relative(address, f"{world.root}{team_page(team)}")
+    link = relative(address, f"{page_data.root}{team_page(team)}")
     return fill('<a href="{}">{}</a>', link, encode(team))
 
 
-def _list_key_facts(world: World, application: Application) -> Iterator[Detail]:
+def _list_key_facts(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield the key facts, the most important first."""
-    yield from list_release_facts(world, application)
-    if world.has_cluster:
-        yield from describe_last_run(world, application)
-        yield from list_running_facts(world, application)
+    yield from list_release_facts(page_data, application)
+    if page_data.has_cluster:
+        yield from describe_last_run(page_data, application)
+        yield from list_running_facts(page_data, application)
     else:
-        yield from list_declared_facts(world, application)
+        yield from list_declared_facts(page_data, application)
 
 
-def _list_grounds(world: World, application: Application) -> Iterator[Grounds]:
+def _list_grounds(page_data: PageData, application: Application) -> Iterator[Grounds]:
     """Yield what each verdict rests on."""
     for explain_verdicts in _EXPLAINERS:
-        yield from explain_verdicts(world, application)
+        yield from explain_verdicts(page_data, application)
 
 
-def _list_notes(world: World, application: Application) -> tuple[Note, ...]:
+def _list_notes(page_data: PageData, application: Application) -> tuple[HeadedNote, ...]:
     """Return the warnings that its row has too, and more about it while there's room."""
-    troubles = tuple(list_warnings(world, application))
+    troubles = tuple(list_warnings(page_data, application))
     room = max(MAX_NOTES - len(troubles), 1)
-    return (*troubles, *islice(_list_background(world, application), room))
+    return (*troubles, *islice(_list_background(page_data, application), room))
 
 
-def _list_background(world: World, application: Application) -> Iterator[Note]:
+def _list_background(page_data: PageData, application: Application) -> Iterator[HeadedNote]:
     """Yield what its row has a column for, what's over, and what holds for most applications with a volume."""
-    yield from warn_of_drift(world, application)
-    if not has_run_out_of_memory(world, application):  # but earlier
-        yield from warn_of_memory(world, application)
-    yield from warn_of_single_node(world, application)
+    yield from warn_of_drift(page_data, application)
+    if not has_run_out_of_memory(page_data, application):  # but earlier
+        yield from warn_of_memory(page_data, application)
+    yield from warn_of_single_node(page_data, application)
 
 
-def _summarise_checks(world: World, application: Application, address: str) -> CheckResults | None:
+def _summarise_checks(page_data: PageData, application: Application, address: str) -> CheckResults | None:
     """Return the results of its checks, if they may be published."""
-    scorecard = world.scorecard
-    score = world.score(application)
+    scorecard = page_data.scorecard
+    score = page_data.score(application)
     if isinstance(scorecard, Missing) or isinstance(score, Missing):
         return None
-    if not world.site.shows_gaps or not score.counted:
+    if not page_data.site.shows_gaps or not score.counted:
         return None
     next_steps = []
     kept = []
     for rule in scorecard.rules:
         finding = score.findings[rule.id]
         if finding.outcome == "fail":
-            next_steps.append(Note(tr_known(rule.title), tr_known(finding.detail)))
+            next_steps.append(HeadedNote(tr_known(rule.title), tr_known(finding.detail)))
         elif finding.outcome == "pass":
             kept.append(tr_known(rule.title))
-    link = relative(address, f"{world.root}{CHECKS}") if world.site.places.has(CHECKS) else ""
+    link = relative(address, f"{page_data.root}{CHECKS}") if page_data.site.places.has(CHECKS) else ""
     return CheckResults(score.count("pass"), score.counted, link, next_steps, kept)

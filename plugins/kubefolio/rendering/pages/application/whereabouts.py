@@ -13,7 +13,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.reference.services import list_assigned
 from kubefolio.model.status.last_run import Outcome, find_last_run
 from kubefolio.rendering.components.encode import format_day
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import Detail, name_first
 from kubefolio.support.language import mark, tr
 
@@ -29,14 +29,14 @@ _RUNS: Mapping[Outcome, str] = {
 }
 
 
-def list_whereabouts(world: World, application: Application) -> Iterator[Detail]:
+def list_whereabouts(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield whether its controller undoes a change by hand, and the last run of each of its CronJobs."""
-    if not (world.site.is_private and application.is_local):
+    if not (page_data.site.is_private and application.is_local):
         return
     if application.gitops:
         yield Detail(tr("Self-heal"), _word_self_heal(application.gitops))
     for cron_job in _list_cron_jobs(application):
-        yield Detail(f"CronJob {cron_job.name}", _word_last_run(world, cron_job))
+        yield Detail(f"CronJob {cron_job.name}", _word_last_run(page_data, cron_job))
 
 
 def _word_self_heal(gitops: GitopsApplication) -> str:
@@ -47,22 +47,22 @@ def _word_self_heal(gitops: GitopsApplication) -> str:
     return tr("On, but it may be set to ignore the replicas")
 
 
-def describe_last_run(world: World, application: Application) -> Iterator[Detail]:
+def describe_last_run(page_data: PageData, application: Application) -> Iterator[Detail]:
     """Yield the last run as a key fact, if the application is one CronJob."""
-    if world.site.is_private and len(application.workloads) == 1:
+    if page_data.site.is_private and len(application.workloads) == 1:
         for cron_job in _list_cron_jobs(application):
-            yield Detail(tr("Last run"), _word_last_run(world, cron_job))
+            yield Detail(tr("Last run"), _word_last_run(page_data, cron_job))
 
 
 def _list_cron_jobs(application: Application) -> list[Workload]:
     return [workload for workload in application.workloads if workload.kind == "CronJob"]
 
 
-def _word_last_run(world: World, cron_job: Workload) -> str:
+def _word_last_run(page_data: PageData, cron_job: Workload) -> str:
     def say(time: datetime | None) -> str:
-        return format_day(time, world.observed_at, clock=True) if time else ""
+        return format_day(time, page_data.observed_at, clock=True) if time else ""
 
-    run = find_last_run(cron_job, world.facts)
+    run = find_last_run(cron_job, page_data.facts)
     words = tr(_RUNS[run.outcome], time=say(run.at))
     return tr("{run}; last success on {time}", run=words, time=say(run.last_success)) if run.last_success else words
 
@@ -72,9 +72,9 @@ def has_own_address(service: Service) -> bool:
     return service.type == "LoadBalancer" or bool(service.assigned_addresses)
 
 
-def list_addresses(world: World, application: Application) -> list[str]:
+def list_addresses(page_data: PageData, application: Application) -> list[str]:
     """Return the addresses of an application's own Services, on the private site."""
-    if not (world.site.is_private and application.is_local):
+    if not (page_data.site.is_private and application.is_local):
         return []
     services = filter(has_own_address, application.services)
     return sorted({address for service in services for address in list_assigned(service)}, key=rank_address)

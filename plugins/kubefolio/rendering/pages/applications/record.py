@@ -24,7 +24,7 @@ from kubefolio.rendering.pages.application.troubles import (
     warn_of_outages,
 )
 from kubefolio.rendering.pages.application.whereabouts import list_addresses
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY
 from kubefolio.rendering.pages.parts import format_chart
 from kubefolio.rendering.pages.search_terms import list_namespaces, list_node_names, list_served_hosts
@@ -78,22 +78,22 @@ class Record(msgspec.Struct, frozen=True, kw_only=True):
     remarks: tuple[str, ...] | Missing = WITHHELD
 
 
-def find_record(world: World, application: Application) -> Record:
+def find_record(page_data: PageData, application: Application) -> Record:
     """Return the record of an application; on a public site, without the fields that have a default."""
-    if application not in world.records:
-        world.records[application] = _build_record(world, application)
-    record: Record = world.records[application]
+    if application not in page_data.records:
+        page_data.records[application] = _build_record(page_data, application)
+    record: Record = page_data.records[application]
     return record
 
 
-def _build_record(world: World, application: Application) -> Record:
-    condition = world.conditions[application]
-    usage = world.current_usage.get(application)
-    unmeasured = PENDING if world.facts.queries.origin.is_pending else _NOT_MEASURED
+def _build_record(page_data: PageData, application: Application) -> Record:
+    condition = page_data.conditions[application]
+    usage = page_data.current_usage.get(application)
+    unmeasured = PENDING if page_data.facts.queries.origin.is_pending else _NOT_MEASURED
     record = Record(
         name=application.name,
         namespace=application.namespace,
-        version=label_version(application, by_chart=world.has_cluster),
+        version=label_version(application, by_chart=page_data.has_cluster),
         health=condition.word,
         hosts=tuple(list_served_hosts(application)),
         images=application.images,
@@ -111,35 +111,35 @@ def _build_record(world: World, application: Application) -> Record:
         memory_bytes=round(usage.memory_bytes) if usage else unmeasured,
         usage_source=usage.source if usage else "",
         is_usage_partial=bool(usage and usage.is_partial),
-        restarts=count_restarts(world, application),
+        restarts=count_restarts(page_data, application),
     )
-    return _add_private_fields(record, world, application) if world.site.is_private else record
+    return _add_private_fields(record, page_data, application) if page_data.site.is_private else record
 
 
-def _add_private_fields(record: Record, world: World, application: Application) -> Record:
-    outages = list(warn_of_outages(world, application))
-    unread = world.facts.pods.gap(application.namespace) if application.is_local else ELSEWHERE
+def _add_private_fields(record: Record, page_data: PageData, application: Application) -> Record:
+    outages = list(warn_of_outages(page_data, application))
+    unread = page_data.facts.pods.gap(application.namespace) if application.is_local else ELSEWHERE
     unread = None if application.pods else unread
     return msgspec.structs.replace(
         record,
         needs_attention=record.needs_attention or bool(outages),
         cpu_requested_cores=unread or CPU.add_requests(application.pods),
         memory_requested_bytes=unread or round(MEMORY.add_requests(application.pods)),
-        states=tuple(_list_states(world, application, record)),
+        states=tuple(_list_states(page_data, application, record)),
         storage_classes=tuple(sorted(set(map(name_class, application.claims)) - {""})),
-        addresses=tuple(list_addresses(world, application)),
-        remarks=tuple(dict.fromkeys(note.title for note in list_warnings(world, application))),
+        addresses=tuple(list_addresses(page_data, application)),
+        remarks=tuple(dict.fromkeys(note.title for note in list_warnings(page_data, application))),
     )
 
 
-def _list_states(world: World, application: Application, record: Record) -> Iterator[str]:
+def _list_states(page_data: PageData, application: Application, record: Record) -> Iterator[str]:
     """Yield the keys of `TRAITS` for which there's evidence."""
     controlled = application.gitops or (application.declared and application.declared.application)
     if controlled and controlled.engine in ("argocd", "flux") and controlled.automated is False:
         yield "no-auto-sync"
-    if list_recent_stops(world, application) or (isinstance(record.restarts, int) and record.restarts):
+    if list_recent_stops(page_data, application) or (isinstance(record.restarts, int) and record.restarts):
         yield "restarted"
-    if has_run_out_of_memory(world, application):
+    if has_run_out_of_memory(page_data, application):
         yield "out-of-memory"
     parts = () if isinstance(application.health_verdict, NotKnown) else application.health_verdict.value.parts
     if any(part.desired == 1 and part.subject.kind != "DaemonSet" for part in parts):

@@ -13,13 +13,13 @@ from kubefolio.model.applications import Application
 from kubefolio.model.software import describe
 from kubefolio.model.usage.pods import CurrentUsage
 from kubefolio.privacy.aliases import if_public
-from kubefolio.rendering.components.condition import Condition
+from kubefolio.rendering.components.condition import ApplicationState
 from kubefolio.rendering.components.links import relative, team_page
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.applications.record import TRAITS, find_record
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import name_reach
 from kubefolio.rendering.pages.parts import format_size, name_first, name_namespace
 from kubefolio.rendering.pages.search_terms import list_image_names
@@ -33,7 +33,7 @@ _WITH_SEVERAL = ("namespace", "has", "class")
 
 
 @frozen
-class Row:
+class ApplicationRow:
     """An application in the list."""
 
     name: str
@@ -43,9 +43,9 @@ class Row:
     what: str
     """Why it needs attention, else what it's for."""
     is_reason: bool
-    state: State
+    state: MarkedState
     version: str
-    git: State
+    git: MarkedState
     """Whether it matches Git, or the version in Git."""
     chart: str
     zone: str
@@ -91,28 +91,28 @@ class Filter(NamedTuple):
     """Value → what it's called."""
 
 
-def build_row(world: World, application: Application, page: str, *, draws: bool) -> Row:
+def build_row(page_data: PageData, application: Application, page: str, *, draws: bool) -> ApplicationRow:
     """Return the row of an application on a page; with `draws`, it has a sparkline."""
-    record = find_record(world, application)
-    condition = world.conditions[application]
-    cpu, _memory, _restarts = world.usage[application]
+    record = find_record(page_data, application)
+    condition = page_data.conditions[application]
+    cpu, _memory, _restarts = page_data.usage[application]
     is_partial = record.is_usage_partial
     cores = None if isinstance(record.cpu_cores, Missing) else record.cpu_cores
-    memory = (record.memory_requested_bytes or None) if world.lists_requests else record.memory_bytes
+    memory = (record.memory_requested_bytes or None) if page_data.lists_requests else record.memory_bytes
     memory_bytes = None if isinstance(memory, Missing) else memory
     state = "noted" if list_known(record.remarks) else condition.tone
-    return Row(
+    return ApplicationRow(
         name=application.short_name,
         product=application.product,
-        link=relative(page, world.application_pages[application]),
+        link=relative(page, page_data.application_pages[application]),
         what=condition.why or describe(application.software),
         is_reason=bool(condition.why),
         state=condition.state,
         version=record.version,
         git=_describe_git(condition),
         chart=", ".join(record.charts),
-        zone=name_reach(world, application),
-        namespace=world.site.labels.of_namespace(name_namespace(application)),
+        zone=name_reach(page_data, application),
+        namespace=page_data.site.labels.of_namespace(name_namespace(application)),
         team=record.team,
         team_link=relative(page, team_page(record.team)) if record.team else "",
         cpu="" if cores is None else _format_cores(cores, is_partial=is_partial),
@@ -128,12 +128,12 @@ def build_row(world: World, application: Application, page: str, *, draws: bool)
         },
         environments=name_first(record.environments, _MAX_ENVIRONMENTS),
         hosts=[*list_known(record.hosts)],
-        images=list_image_names(world, application),
+        images=list_image_names(page_data, application),
         nodes=[*record.nodes],
         memory="" if memory_bytes is None else qualify(format_size(memory_bytes), is_partial=is_partial),
         memory_mib="" if memory_bytes is None else f"{memory_bytes / 2**20:.1f}",
         cpu_cores="" if cores is None else f"{cores:.3f}",
-        usage=world.current_usage.get(application),
+        usage=page_data.current_usage.get(application),
         namespaces=[*record.namespaces],
         remarks=list_known(record.remarks),
         addresses=list_known(record.addresses),
@@ -146,13 +146,13 @@ def list_known(values: tuple[str, ...] | Missing) -> tuple[str, ...]:
     return () if isinstance(values, Missing) else values
 
 
-def _describe_git(condition: Condition) -> State:
+def _describe_git(condition: ApplicationState) -> MarkedState:
     if not condition.git:
-        return State("")
+        return MarkedState("")
     word = tr(GIT[condition.git])
     if condition.git == "other":
-        return State(condition.wanted or word, "warn")
-    return State(word)
+        return MarkedState(condition.wanted or word, "warn")
+    return MarkedState(word)
 
 
 def _format_cores(value: float, *, is_partial: bool) -> str:
@@ -163,7 +163,7 @@ def _format_cores(value: float, *, is_partial: bool) -> str:
     return qualify(format_number(value, 2), is_partial=is_partial)
 
 
-def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
+def list_filters(site: PageOptions, rows: Collection[ApplicationRow]) -> Iterator[Filter]:
     """Yield the filters in which the rows differ, and those that other pages link to."""
     titles = {
         "state": tr("Health"),
@@ -187,13 +187,13 @@ def list_filters(site: Site, rows: Collection[Row]) -> Iterator[Filter]:
         yield Filter("node", tr("Node"), {node: node for node in sorted(nodes)})
 
 
-def _name_zones(rows: Collection[Row]) -> dict[str, str]:
+def _name_zones(rows: Collection[ApplicationRow]) -> dict[str, str]:
     """Return the label of each zone that the rows have, in the words of their cells."""
     words = {zone: {row.zone for row in rows if row.keys["zone"] == zone} for zone in ZONES}
     return {zone: " / ".join(sorted(words[zone])) for zone in ZONES if words[zone]}
 
 
-def _name_options(site: Site, key: str, values: Collection[str]) -> dict[str, str]:
+def _name_options(site: PageOptions, key: str, values: Collection[str]) -> dict[str, str]:
     """Return the label of each value of a filter: our own words in their fixed order, or else sorted names."""
     words: dict[str, Mapping[str, str]] = {"state": STATES, "has": TRAITS, "git": GIT}
     if key in words:

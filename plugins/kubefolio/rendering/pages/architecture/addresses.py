@@ -10,7 +10,7 @@ from kubefolio.model.reference.services import list_assigned
 from kubefolio.model.status.gateways import list_gateways
 from kubefolio.rendering.components.links import ARCHITECTURE, relative
 from kubefolio.rendering.pages.application.whereabouts import has_own_address, name_addresses, rank_address
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import Link, name_first
 
 _MAX_PORTS = 6
@@ -27,21 +27,21 @@ class AddressRow(NamedTuple):
     application: Link
 
 
-def list_address_rows(world: World) -> list[AddressRow]:
+def list_address_rows(page_data: PageData) -> list[AddressRow]:
     """Return the rows in the order of their addresses."""
-    if not (world.site.is_private and world.has_cluster):
+    if not (page_data.site.is_private and page_data.has_cluster):
         return []
     owners = {}
-    for application, address in world.application_pages.items():
-        link = Link(application.short_name, relative(f"{world.root}{ARCHITECTURE}", address))
+    for application, address in page_data.application_pages.items():
+        link = Link(application.short_name, relative(f"{page_data.root}{ARCHITECTURE}", address))
         owners.update({(service.namespace, service.name): link for service in application.services})
     rows = []
-    for service in filter(has_own_address, seen(world.facts.services)):
+    for service in filter(has_own_address, seen(page_data.facts.services)):
         ports = _name_ports(f"{port.port}/{port.protocol or 'TCP'}" for port in service.ports)
         owner = owners.get((service.namespace, service.name), _NO_APPLICATION)
         name = f"{service.namespace}/{service.name}"
         rows.append(AddressRow(name_addresses(list_assigned(service)), "Service", name, ports, owner))
-    for gateway in list_gateways(world.facts):
+    for gateway in list_gateways(page_data.facts):
         ports = _name_ports(f"{listener.port}/{listener.protocol}" for listener in gateway.listeners)
         name = f"{gateway.namespace}/{gateway.name}"
         rows.append(AddressRow(name_addresses(gateway.addresses), "Gateway", name, ports, _NO_APPLICATION))

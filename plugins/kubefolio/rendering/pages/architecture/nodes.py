@@ -16,9 +16,9 @@ from kubefolio.model.evictions import Refusal, find_eviction_gap, index_refusals
 from kubefolio.model.platform import platform
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.rendering.components.links import ARCHITECTURE
-from kubefolio.rendering.components.notice import Site
-from kubefolio.rendering.components.tone import CORDONED, State, node_state
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.components.notice import PageOptions
+from kubefolio.rendering.components.tone import CORDONED, MarkedState, node_state
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map.machines import link_applications
 from kubefolio.rendering.pages.metrics.amounts import blur_requested, format_share
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
@@ -37,7 +37,7 @@ class NodeRow:
     """A node in the table. Its requests and its number of pods are empty if pods weren't read."""
 
     name: str
-    state: State
+    state: MarkedState
     machine: str
     remark: str
     cpu: str = ""
@@ -55,7 +55,7 @@ class NodeRow:
 
 
 @frozen
-class Pool:
+class NodePool:
     """Nodes with the same role and pool."""
 
     title: str
@@ -65,17 +65,17 @@ class Pool:
     """Number of nodes without a row."""
 
 
-def describe_control_plane(world: World) -> str | Missing:
+def describe_control_plane(page_data: PageData) -> str | Missing:
     """Return who runs the control plane, or how many failures it survives."""
-    cluster = platform(world.facts)
+    cluster = platform(page_data.facts)
     if cluster.is_managed and cluster.distribution:
         return tr("{name} runs the control plane.", name=cluster.distribution.name)
-    members = world.measured["etcd.members"].value
+    members = page_data.measured["etcd.members"].value
     if isinstance(members, Missing):
         return members
-    if not world.site.shows_audit:
+    if not page_data.site.shows_audit:
         return trn("{count} etcd member.", "{count} etcd members.", int(members))
-    tolerated = world.measured["etcd.failures_tolerated"].value
+    tolerated = page_data.measured["etcd.failures_tolerated"].value
     if members == 1:
         return tr("One etcd member: if its node fails, the control plane is down until it is back.")
     if tolerated:
@@ -91,33 +91,35 @@ def describe_control_plane(world: World) -> str | Missing:
     )
 
 
-def list_pools(world: World) -> Iterator[Pool]:
+def list_pools(page_data: PageData) -> Iterator[NodePool]:
     """Yield the node pools, control planes first."""
-    nodes = seen(world.facts.nodes)
+    nodes = seen(page_data.facts.nodes)
     if not nodes:
         return
     usual_version, _count = Counter(node.kubelet_version for node in nodes).most_common(1)[0]
-    pods = _index_pods(world)
-    links = link_applications(world, ARCHITECTURE)
-    refusals = index_refusals(world.facts) if world.site.is_private else {}
+    pods = _index_pods(page_data)
+    links = link_applications(page_data, ARCHITECTURE)
+    refusals = index_refusals(page_data.facts) if page_data.site.is_private else {}
     pools = defaultdict(list)
     for node in sorted(nodes, key=lambda node: node.name):
         pools[not node.is_control_plane, node.pool].append(node)
 
     for (is_worker, name), members in sorted(pools.items()):
         shown = members
-        if len(nodes) > MAX_ROWS and not world.site.is_private:
+        if len(nodes) > MAX_ROWS and not page_data.site.is_private:
             shown = [node for node in members if node_state(node).tone != "good"][:MAX_ROWS]
         role = tr("Workers") if is_worker else tr("Control plane")
         rows = [
             replace(
-                _describe_node(node, pods, usual_version, world.site),
+                _describe_node(node, pods, usual_version, page_data.site),
                 applications=links.get(node.name),
-                obstacles=tuple(_list_obstacles(node, refusals.get(node.name, ()))) if world.site.is_private else (),
+                obstacles=tuple(_list_obstacles(node, refusals.get(node.name, ())))
+                if page_data.site.is_private
+                else (),
             )
             for node in shown
         ]
-        yield Pool(name or role, _summarise_pool(members), rows, rest=len(members) - len(shown))
+        yield NodePool(name or role, _summarise_pool(members), rows, rest=len(members) - len(shown))
 
 
 def _list_obstacles(node: Node, refusals: Iterable[Refusal]) -> Iterator[str]:
@@ -130,25 +132,25 @@ def _list_obstacles(node: Node, refusals: Iterable[Refusal]) -> Iterator[str]:
             yield tr("{names} select the same pod, so it can't be evicted", names=", ".join(budgets))
 
 
-def explain_budgets(world: World) -> Iterator[str]:
+def explain_budgets(page_data: PageData) -> Iterator[str]:
     """Yield what the private table's disruption budgets mean, and why some may be missing."""
-    if not world.site.is_private:
+    if not page_data.site.is_private:
         return
-    if index_refusals(world.facts):
+    if index_refusals(page_data.facts):
         yield tr(
             "This is what the disruption budgets allowed when the cluster was read. "
             "Longhorn and CloudNativePG lift some of theirs by themselves."
         )
-    if gap := find_eviction_gap(world.facts):
+    if gap := find_eviction_gap(page_data.facts):
         yield tr("Disruption budgets may be missing here: {reason}.", reason=tr_known(gap.missing))
 
 
-def _index_pods(world: World) -> Mapping[str, list[Pod]] | None:
+def _index_pods(page_data: PageData) -> Mapping[str, list[Pod]] | None:
     """Return the unfinished pods by node; None unless all were read."""
-    if isinstance(world.facts.pods.value, Missing) or world.facts.pods.gap():
+    if isinstance(page_data.facts.pods.value, Missing) or page_data.facts.pods.gap():
         return None
     pods: dict[str, list[Pod]] = defaultdict(list)
-    for pod in seen(world.facts.pods):
+    for pod in seen(page_data.facts.pods):
         if pod.phase not in FINISHED:
             pods[pod.node].append(pod)
     return pods
@@ -160,7 +162,9 @@ def _summarise_pool(nodes: Sequence[Node]) -> str:
     return join_known(tr("{count} of {whole} ready", count=ready, whole=len(nodes)), capacity)
 
 
-def _describe_node(node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usual_version: str, site: Site) -> NodeRow:
+def _describe_node(
+    node: Node, pods_by_node: Mapping[str, list[Pod]] | None, usual_version: str, site: PageOptions
+) -> NodeRow:
     row = NodeRow(
         name=node.name,
         state=node_state(node),
@@ -201,7 +205,7 @@ def _list_hardware(node: Node) -> Iterator[str]:
         yield trn("{count} GPU", "{count} GPUs", node.gpus)
 
 
-def _list_remarks(node: Node, usual_version: str, site: Site) -> Iterator[str]:
+def _list_remarks(node: Node, usual_version: str, site: PageOptions) -> Iterator[str]:
     for condition in node.conditions:
         if condition.type not in ("", "Ready") and condition.status not in ("False", "Unknown"):
             yield f"{condition.type}: {condition.status}"
@@ -215,6 +219,6 @@ def _list_remarks(node: Node, usual_version: str, site: Site) -> Iterator[str]:
         yield node.kubelet_version
 
 
-def _format_share(part: float, whole: float | Missing, site: Site) -> str:
+def _format_share(part: float, whole: float | Missing, site: PageOptions) -> str:
     ratio = share(part, whole)
     return "" if isinstance(ratio, Missing) else format_share(blur_requested(ratio, site), "requests")

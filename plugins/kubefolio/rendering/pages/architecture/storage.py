@@ -13,8 +13,8 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, relative
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Note, describe_size
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.parts import HeadedNote, describe_size
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_percent, tr, trn
 
@@ -78,36 +78,38 @@ class StorageSection:
     """None if gaps aren't published."""
     more_unprotected: int
     gaps_label: str
-    systems: tuple[Note, ...] = ()
+    systems: tuple[HeadedNote, ...] = ()
     """Storage systems by name, with their health and usage."""
 
 
-def build_storage_section(world: World) -> StorageSection:
+def build_storage_section(page_data: PageData) -> StorageSection:
     """Return the section on storage. Claims that still wait for a volume aren't counted."""
-    claims = [claim for claim in seen(world.facts.volume_claims) if claim.has_volume]
-    unprotected = tuple(_list_unprotected(world, claims))
+    claims = [claim for claim in seen(page_data.facts.volume_claims) if claim.has_volume]
+    unprotected = tuple(_list_unprotected(page_data, claims))
     summary = ""
     if claims:
         summary = trn("{size} in {count} volume", "{size} in {count} volumes", len(claims), size=describe_size(claims))
     return StorageSection(
         summary=summary,
-        classes=tuple(_list_classes(world, claims)),
-        disks=tuple(_list_disks(world)),
-        backups=(*_list_backups(world), *_list_restores(world))[:MAX_LISTED],
-        unread_backups=", ".join(map(tr, world.storage.unread)) if world.has_cluster and world.site.shows_audit else "",
-        unprotected=unprotected[:MAX_LISTED] if world.site.shows_gaps else None,
+        classes=tuple(_list_classes(page_data, claims)),
+        disks=tuple(_list_disks(page_data)),
+        backups=(*_list_backups(page_data), *_list_restores(page_data))[:MAX_LISTED],
+        unread_backups=", ".join(map(tr, page_data.storage.unread))
+        if page_data.has_cluster and page_data.site.shows_audit
+        else "",
+        unprotected=unprotected[:MAX_LISTED] if page_data.site.shows_gaps else None,
         more_unprotected=len(unprotected[MAX_LISTED:]),
-        gaps_label=world.site.gaps_label,
-        systems=tuple(_list_systems(world)),
+        gaps_label=page_data.site.gaps_label,
+        systems=tuple(_list_systems(page_data)),
     )
 
 
-def _list_classes(world: World, claims: Sequence[VolumeClaim]) -> Iterator[ClassRow]:
-    is_unread = isinstance(world.facts.volume_claims.value, Missing)
+def _list_classes(page_data: PageData, claims: Sequence[VolumeClaim]) -> Iterator[ClassRow]:
+    is_unread = isinstance(page_data.facts.volume_claims.value, Missing)
     inventory = relative(ARCHITECTURE, APPLICATIONS)
-    can_link = world.site.is_private and world.site.places.has(APPLICATIONS)
-    used = {claim.storage_class for application in world.application_pages for claim in application.claims}
-    for storage_class in seen(world.facts.storage_classes):
+    can_link = page_data.site.is_private and page_data.site.places.has(APPLICATIONS)
+    used = {claim.storage_class for application in page_data.application_pages for claim in application.claims}
+    for storage_class in seen(page_data.facts.storage_classes):
         in_class = [claim for claim in claims if claim.storage_class == storage_class.name]
         yield ClassRow(
             name=storage_class.name,
@@ -128,8 +130,8 @@ def _list_policies(storage_class: StorageClass) -> Iterator[str]:
         yield tr("data is kept when a PVC is deleted")
 
 
-def _list_disks(world: World) -> Iterator[Disk]:
-    for disks in world.storage.disks:
+def _list_disks(page_data: PageData) -> Iterator[Disk]:
+    for disks in page_data.storage.disks:
         yield Disk(
             node=disks.node,
             size=format_value(disks.capacity_bytes, "bytes"),
@@ -138,21 +140,21 @@ def _list_disks(world: World) -> Iterator[Disk]:
         )
 
 
-def _list_systems(world: World) -> Iterator[Note]:
-    for system in world.storage.systems:
+def _list_systems(page_data: PageData) -> Iterator[HeadedNote]:
+    for system in page_data.storage.systems:
         text = system.health
         if system.capacity_bytes:
             used = format_percent(system.used_bytes / system.capacity_bytes, 0)
             size = format_value(system.capacity_bytes, "bytes")
             text = tr("{health}, {used} of {size} raw capacity in use", health=system.health, used=used, size=size)
-        yield Note(system.name, text)
+        yield HeadedNote(system.name, text)
 
 
-def _list_backups(world: World) -> Iterator[BackupRow]:
+def _list_backups(page_data: PageData) -> Iterator[BackupRow]:
     """Yield each backup tool, its number of volumes, and its last complete backup, the latest first."""
     times = defaultdict(list)
-    for claim in seen(world.facts.volume_claims):
-        copies = sorted(world.storage.of(claim).backups, key=lambda copy: copy.last)
+    for claim in seen(page_data.facts.volume_claims):
+        copies = sorted(page_data.storage.of(claim).backups, key=lambda copy: copy.last)
         for tool, last in {copy.by: copy.last for copy in copies}.items():
             times[tool].append(last)
     for tool in sorted(times, key=lambda tool: max(times[tool]), reverse=True):
@@ -160,19 +162,21 @@ def _list_backups(world: World) -> Iterator[BackupRow]:
         yield BackupRow(tool, volumes, min(times[tool]))
 
 
-def _list_restores(world: World) -> Iterator[BackupRow]:
-    for restores in world.storage.backups.restores:
+def _list_restores(page_data: PageData) -> Iterator[BackupRow]:
+    for restores in page_data.storage.backups.restores:
         if restores.last:
             yield BackupRow(restores.tool, tr("Restored"), restores.last)
 
 
-def _list_unprotected(world: World, claims: Sequence[VolumeClaim]) -> Iterator[UnprotectedVolume]:
+def _list_unprotected(page_data: PageData, claims: Sequence[VolumeClaim]) -> Iterator[UnprotectedVolume]:
     owners = {}
-    for application in world.application_pages:
+    for application in page_data.application_pages:
         for claim in application.claims:
             owners[claim.namespace, claim.name] = application.short_name
-    hidden = {claim for application in world.all_with_apart if application.is_hidden for claim in application.claims}
-    unprotected = [claim for claim in claims if claim.holds_own_data and world.storage.of(claim).stays_in_cluster]
+    hidden = {
+        claim for application in page_data.all_with_apart if application.is_hidden for claim in application.claims
+    }
+    unprotected = [claim for claim in claims if claim.holds_own_data and page_data.storage.of(claim).stays_in_cluster]
     if unnamed := hidden.intersection(unprotected):
         count = trn("{count} volume", "{count} volumes", len(unnamed))
         yield UnprotectedVolume(tr("Other volumes"), describe_size(unnamed), count)

@@ -16,9 +16,9 @@ from kubefolio.rendering.components.hardware import DeviceRow, list_devices
 from kubefolio.rendering.components.links import ARCHITECTURE, METRICS, relative
 from kubefolio.rendering.components.version import label_version
 from kubefolio.rendering.pages.architecture.addresses import AddressRow, list_address_rows
-from kubefolio.rendering.pages.architecture.nodes import Pool, describe_control_plane, explain_budgets, list_pools
+from kubefolio.rendering.pages.architecture.nodes import NodePool, describe_control_plane, explain_budgets, list_pools
 from kubefolio.rendering.pages.architecture.storage import StorageSection, build_storage_section
-from kubefolio.rendering.pages.base import Page, SearchEntry, World, find_kubernetes_version
+from kubefolio.rendering.pages.base import Page, PageData, SearchEntry, find_kubernetes_version
 from kubefolio.rendering.pages.map import draw_map
 from kubefolio.rendering.pages.parts import Detail
 from kubefolio.support.frozen import frozen
@@ -46,7 +46,7 @@ class ArchitectureView:
     control_plane: str | Missing
     nodes: int
     """Number of nodes that were read."""
-    pools: tuple[Pool, ...]
+    pools: tuple[NodePool, ...]
     storage: StorageSection
     hardware: Sequence[DeviceRow] = ()
     stack: str = ""
@@ -55,25 +55,25 @@ class ArchitectureView:
     budget_notes: Sequence[str] = ()
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the architecture page."""
-    stack, other_layers = _draw_stack(world, _list_layers(world))
+    stack, other_layers = _draw_stack(page_data, _list_layers(page_data))
     view = ArchitectureView(
-        map=draw_map(world, ARCHITECTURE),
+        map=draw_map(page_data, ARCHITECTURE),
         stack=stack,
         layers=other_layers,
-        unread=list_unread(world.facts) if world.has_cluster else (),
-        control_plane=describe_control_plane(world),
-        nodes=len(seen(world.facts.nodes)),
-        pools=tuple(list_pools(world)),
-        budget_notes=tuple(explain_budgets(world)),
-        storage=build_storage_section(world),
-        hardware=list_devices(world.site.hardware, world.site.cluster),
-        addresses=list_address_rows(world),
-        metrics_link=relative(ARCHITECTURE, METRICS) if world.site.places.has(METRICS) else "",
+        unread=list_unread(page_data.facts) if page_data.has_cluster else (),
+        control_plane=describe_control_plane(page_data),
+        nodes=len(seen(page_data.facts.nodes)),
+        pools=tuple(list_pools(page_data)),
+        budget_notes=tuple(explain_budgets(page_data)),
+        storage=build_storage_section(page_data),
+        hardware=list_devices(page_data.site.hardware, page_data.site.cluster),
+        addresses=list_address_rows(page_data),
+        metrics_link=relative(ARCHITECTURE, METRICS) if page_data.site.places.has(METRICS) else "",
     )
     description = tr("The map and the stack: who can reach what, on which nodes it runs, and where its data is.")
-    keywords = tuple(dict.fromkeys(_list_names(world, view))) if world.site.is_private else ()
+    keywords = tuple(dict.fromkeys(_list_names(page_data, view))) if page_data.site.is_private else ()
     entries = tuple(_list_node_entries(view))
     template = "architecture/page.md.j2"
     return (
@@ -89,22 +89,22 @@ def _list_node_entries(view: ArchitectureView) -> Iterator[SearchEntry]:
                 yield SearchEntry(node.anchor, node.name, " · ".join((pool.title, *node.addresses)))
 
 
-def _list_names(world: World, view: ArchitectureView) -> Iterator[str]:
+def _list_names(page_data: PageData, view: ArchitectureView) -> Iterator[str]:
     """Yield the names and addresses in the page's other tables, for the search."""
     for row in view.addresses:
         yield from (*row.addresses.split(", "), *row.name.split("/"))
     for device in view.hardware:
         yield from (device.name, device.model)
-    yield from (storage_class.name for storage_class in seen(world.facts.storage_classes))
-    yield from (software.name for software in world.stack)
+    yield from (storage_class.name for storage_class in seen(page_data.facts.storage_classes))
+    yield from (software.name for software in page_data.stack)
 
 
-def _draw_stack(world: World, layers: list[Layer]) -> tuple[str, list[Layer]]:
+def _draw_stack(page_data: PageData, layers: list[Layer]) -> tuple[str, list[Layer]]:
     """Return the stack with exact versions, and the layers without the software that it shows."""
     from kubefolio.rendering.pages.architecture.stack import draw_stack  # noqa: PLC0415  # diagrams import the pages
 
     versions = dict(software for layer in layers for software in layer.software)
-    stack, drawn = draw_stack(world, versions)
+    stack, drawn = draw_stack(page_data, versions)
     others = []
     for layer in layers:
         rest = [software for software in layer.software if software.label not in drawn]
@@ -113,17 +113,17 @@ def _draw_stack(world: World, layers: list[Layer]) -> tuple[str, list[Layer]]:
     return stack, others
 
 
-def _list_layers(world: World) -> list[Layer]:
+def _list_layers(page_data: PageData) -> list[Layer]:
     """Return the layers below the applications that people use."""
     layers = defaultdict(list)
-    version = find_kubernetes_version(world)
-    if not isinstance(version.value, Missing) and not platform(world.facts).distribution:
+    version = find_kubernetes_version(page_data)
+    if not isinstance(version.value, Missing) and not platform(page_data.facts).distribution:
         layers[KUBERNETES].append(Detail(KUBERNETES, version.text))
     labels = defaultdict[object, set[str]](set)
-    for application in world.application_pages:
+    for application in page_data.application_pages:
         if application.software:
             labels[application.software].add(label_version(application))
-    for software in world.stack:
+    for software in page_data.stack:
         if software.layer != GROUPS["people"]:
             label = ", ".join(sorted(labels[software.software] - {""}))
             layers[software.layer].append(Detail(software.name, label or software.version))

@@ -14,9 +14,9 @@ from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures import Measurement
 from kubefolio.model.dependencies import Dependency
 from kubefolio.rendering.components.icons import FOLDER, find_slug
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.verdict import is_unavailable
-from kubefolio.rendering.pages.base import File, World, list_as_json
+from kubefolio.rendering.pages.base import File, PageData, list_as_json
 from kubefolio.rendering.templates import environment
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.files import package_path
@@ -82,46 +82,46 @@ class Badge:
         return round(exact_sum(_WIDTHS.get(letter, 0.63) for letter in self.spell(text)) * _FONT_SIZE)
 
 
-def build_files(world: World) -> tuple[File, ...]:
+def build_files(page_data: PageData) -> tuple[File, ...]:
     """Return `facts.json`, and two files for each badge; every measure that has one is in the catalogue."""
-    taken = sorted(world.measured.values(), key=lambda measurement: measurement.measure.id)
-    edges = map(_describe_edge, world.dependencies.edges)
-    listing = list_as_json(world, "measures", map(_describe, taken), dependencies=edges)
-    return (*_draw_badges(world), File("facts.json", listing))
+    taken = sorted(page_data.measured.values(), key=lambda measurement: measurement.measure.id)
+    edges = map(_describe_edge, page_data.dependencies.edges)
+    listing = list_as_json(page_data, "measures", map(_describe, taken), dependencies=edges)
+    return (*_draw_badges(page_data), File("facts.json", listing))
 
 
-def list_files(world: World) -> list[str]:
+def list_files(page_data: PageData) -> list[str]:
     """Return the paths of those files, without taking the measures that have no badge."""
-    return [*(badge.path for badge in _draw_badges(world)), "facts.json"]
+    return [*(badge.path for badge in _draw_badges(page_data)), "facts.json"]
 
 
-def _draw_badges(world: World) -> list[File]:
+def _draw_badges(page_data: PageData) -> list[File]:
     badges: list[File] = []
-    chosen = (world.measured[name] for name in choose_badges(world.site, world.measured))
+    chosen = (page_data.measured[name] for name in choose_badges(page_data.site, page_data.measured))
     for _, taken in sorted({taken.measure.id: taken for taken in chosen}.items()):
-        badges.extend(_badge(world, taken))
+        badges.extend(_badge(page_data, taken))
     return badges
 
 
-def choose_badges(site: Site, measured: Mapping[str, Measurement]) -> tuple[str, ...]:
+def choose_badges(site: PageOptions, measured: Mapping[str, Measurement]) -> tuple[str, ...]:
     """Return the measures with a badge: the owner's choice, else those of `LABELS` that this cluster can have."""
     if site.badges is not None:
         return tuple(name for name in site.badges if name in measured)
     return tuple(name for name in LABELS if name in measured and not is_unavailable(measured[name].value))
 
 
-def list_for_readme(world: World) -> list[tuple[str, Measurement]]:
+def list_for_readme(page_data: PageData) -> list[tuple[str, Measurement]]:
     """Return label and measure of each badge with a value, versions first."""
-    chosen = [world.measured[name] for name in choose_badges(world.site, world.measured)]
+    chosen = [page_data.measured[name] for name in choose_badges(page_data.site, page_data.measured)]
     chosen.sort(key=lambda taken: taken.measure.unit != "text")
-    return [(_label(world, taken), taken) for taken in chosen if not isinstance(taken.value, Missing)]
+    return [(_label(page_data, taken), taken) for taken in chosen if not isinstance(taken.value, Missing)]
 
 
-def _label(world: World, taken: Measurement) -> str:
+def _label(page_data: PageData, taken: Measurement) -> str:
     cluster, id_, application = parse_measure_name(taken.measure.id)
     if id_ == "version" and not cluster:
-        return world.site.labels.in_text(application)
-    return world.site.labels.in_text(LABELS.get(taken.measure.id, str(taken.measure.title)))
+        return page_data.site.labels.in_text(application)
+    return page_data.site.labels.in_text(LABELS.get(taken.measure.id, str(taken.measure.title)))
 
 
 def _format_message(taken: Measurement, colour: str) -> str:
@@ -136,10 +136,10 @@ def _format_message(taken: Measurement, colour: str) -> str:
     return f"{taken.amount} {taken.qualifier}" if taken.age and colour == "blue" else text
 
 
-def _badge(world: World, taken: Measurement) -> tuple[File, ...]:
-    colour = _colour(world, taken)
-    label = _label(world, taken)
-    message = world.site.labels.in_text(_format_message(taken, colour))
+def _badge(page_data: PageData, taken: Measurement) -> tuple[File, ...]:
+    colour = _colour(page_data, taken)
+    label = _label(page_data, taken)
+    message = page_data.site.labels.in_text(_format_message(taken, colour))
     endpoint = {"schemaVersion": 1, "label": label, "message": message, "color": colour}
     if isinstance(taken.value, Missing):
         endpoint["isError"] = True
@@ -151,12 +151,12 @@ def _badge(world: World, taken: Measurement) -> tuple[File, ...]:
     return File(f"badges/{taken.measure.id}.json", f"{text}\n"), *pictures
 
 
-def _colour(world: World, taken: Measurement) -> str:
+def _colour(page_data: PageData, taken: Measurement) -> str:
     """Return green or red for an objective, grey for what wasn't measured or can't be told, else blue."""
     if isinstance(taken.value, Missing):
         return "lightgrey"
-    for objective in world.site.catalogue.objectives:
-        has_target = objective.id not in world.site.untargeted
+    for objective in page_data.site.catalogue.objectives:
+        has_target = objective.id not in page_data.site.untargeted
         if has_target and parse_measure_name(taken.measure.id).id.startswith(f"{objective.id}.availability."):
             return {True: "brightgreen", False: "red", None: "lightgrey"}[objective.is_met(taken)]
     return "blue"

@@ -15,31 +15,33 @@ from kubefolio.model.safeguards.credentials import (
     list_declared_secrets,
 )
 from kubefolio.rendering.components.encode import counted, format_day, sentence
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.proof import Proof, link_coverage
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import HeadedNote
 
 
-def find_certificates(world: World) -> Proof | None:
+def find_certificates(page_data: PageData) -> Proof | None:
     """Return how many certificates are valid."""
-    valid = judge_safeguards(world.facts, "certificate")
+    valid = judge_safeguards(page_data.facts, "certificate")
     if not valid:
         return None
     share = link_coverage(valid)
     if valid.at:
-        how = sentence("{share} valid, next renewal {day}", share=share, day=format_day(valid.at, world.observed_at))
+        how = sentence(
+            "{share} valid, next renewal {day}", share=share, day=format_day(valid.at, page_data.observed_at)
+        )
     else:
         how = sentence("{share} valid", share=share)
-    if world.facts.edition == "private":
-        how = Markup(". ").join((how, *_describe_expiries(world)))
+    if page_data.facts.edition == "private":
+        how = Markup(". ").join((how, *_describe_expiries(page_data)))
     reason = counted("{count} isn't valid.", "{count} aren't valid.", valid.lacking)
-    return Proof.of(valid, how, Note(sentence("Repair a certificate"), reason))
+    return Proof.of(valid, how, HeadedNote(sentence("Repair a certificate"), reason))
 
 
-def _describe_expiries(world: World) -> Iterator[Markup]:
+def _describe_expiries(page_data: PageData) -> Iterator[Markup]:
     """Name the certificate that expired last, and the one that expires next."""
-    now = world.observed_at
-    expiries = find_expiries(world.facts)
+    now = page_data.observed_at
+    expiries = find_expiries(page_data.facts)
     past = {(end, name) for end, name in expiries if now and end <= now}
     if past:
         end, name = max(past)
@@ -49,25 +51,25 @@ def _describe_expiries(world: World) -> Iterator[Markup]:
         yield sentence("Next to expire: {name}, on {day}", name=name, day=format_day(end, now))
 
 
-def find_encrypted_secrets(world: World) -> Proof | None:
+def find_encrypted_secrets(page_data: PageData) -> Proof | None:
     """Return how many secrets in Git are encrypted, with SOPS or as SealedSecrets."""
-    if files := judge_encrypted_files(world.facts):
+    if files := judge_encrypted_files(page_data.facts):
         return Proof.of(files, sentence("{share} Secrets are known to be encrypted", share=link_coverage(files)))
-    if sealed := find_sealed_secrets(world):
+    if sealed := find_sealed_secrets(page_data):
         return sealed
-    if applied := judge_decryption(world.facts):
+    if applied := judge_decryption(page_data.facts):
         how = sentence("{share} Kustomizations with decryption were applied", share=link_coverage(applied))
         return Proof.of(applied, how)
     return None
 
 
-def find_sealed_secrets(world: World) -> Proof | None:
+def find_sealed_secrets(page_data: PageData) -> Proof | None:
     """Return how many SealedSecrets were decrypted."""
-    decrypted = judge_sealed_secrets(world.facts)
+    decrypted = judge_sealed_secrets(page_data.facts)
     if not decrypted:
         return None
     share = link_coverage(decrypted)
-    if others := len(list_declared_secrets(world.facts)):
+    if others := len(list_declared_secrets(page_data.facts)):
         how = sentence(
             "{share} decrypted in the cluster. Other Secrets in Git, not checked: {count}", share=share, count=others
         )
@@ -76,9 +78,9 @@ def find_sealed_secrets(world: World) -> Proof | None:
     return Proof.of(decrypted, how)
 
 
-def find_external_secrets(world: World) -> Proof | None:
+def find_external_secrets(page_data: PageData) -> Proof | None:
     """Return how many secrets were fetched from a vault."""
-    fetched = judge_safeguards(world.facts, "vault")
+    fetched = judge_safeguards(page_data.facts, "vault")
     if not fetched:
         return None
     return Proof.of(fetched, sentence("{share} fetched from their store", share=link_coverage(fetched)))

@@ -9,10 +9,10 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.standard.rules import Outcome
 from kubefolio.measures.standard.score import Scorecard
 from kubefolio.model.security.pod_groups import list_all_pod_groups
-from kubefolio.model.security.workload_security import Policy, list_policies
+from kubefolio.model.security.workload_security import NetworkRule, list_policies
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import CHECKS, relative
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.namespaces import NamespaceRow, describe_namespace
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr_known
@@ -47,41 +47,41 @@ class Gaps:
     failing: tuple[CheckGap, ...]
     exempt: tuple[CheckGap, ...]
     unused_exemptions: tuple[str, ...]
-    open_policies: list[Policy]
+    open_policies: list[NetworkRule]
     namespaces: list[NamespaceRow]
     more_namespaces: int
 
 
-def describe_gaps(world: World) -> Gaps | None:
+def describe_gaps(page_data: PageData) -> Gaps | None:
     """Return the gaps; None if they aren't published or known."""
-    scorecard = world.scorecard
-    if not world.site.shows_gaps or isinstance(scorecard, Missing):
+    scorecard = page_data.scorecard
+    if not page_data.site.shows_gaps or isinstance(scorecard, Missing):
         return None
     by_namespace = defaultdict(list)
-    running = attempt(lambda: list_all_pod_groups(world.facts))
+    running = attempt(lambda: list_all_pod_groups(page_data.facts))
     if not isinstance(running, Missing):
         for workload in running:
             by_namespace[workload.namespace].append(workload)
     shown = [name for name in sorted(by_namespace) if not is_hidden(name)][:MAX_NAMES]
-    policies = [policy for policy in list_policies(world.facts) if not is_hidden(policy.namespace, policy.name)]
+    policies = [policy for policy in list_policies(page_data.facts) if not is_hidden(policy.namespace, policy.name)]
     return Gaps(
-        label=world.site.gaps_label,
-        failing=tuple(_list_check_gaps(world, scorecard, "fail")),
-        exempt=tuple(_list_check_gaps(world, scorecard, "exempt")),
+        label=page_data.site.gaps_label,
+        failing=tuple(_list_check_gaps(page_data, scorecard, "fail")),
+        exempt=tuple(_list_check_gaps(page_data, scorecard, "exempt")),
         unused_exemptions=tuple(_list_unused_exemptions(scorecard)),
         open_policies=[policy for policy in policies if policy.allows("Ingress")],
-        namespaces=[describe_namespace(world, name, by_namespace[name]) for name in shown],
+        namespaces=[describe_namespace(page_data, name, by_namespace[name]) for name in shown],
         more_namespaces=len(by_namespace) - len(shown),
     )
 
 
-def _list_check_gaps(world: World, scorecard: Scorecard, outcome: Outcome) -> Iterator[CheckGap]:
+def _list_check_gaps(page_data: PageData, scorecard: Scorecard, outcome: Outcome) -> Iterator[CheckGap]:
     for rule in scorecard.rules:
         scores = scorecard.outcomes(rule.id).get(outcome, ())
-        visible = [score for score in scores if score.application in world.application_pages]
+        visible = [score for score in scores if score.application in page_data.application_pages]
         named = []
         for score in visible[:MAX_NAMES]:
-            link = relative(CHECKS, world.application_pages[score.application])
+            link = relative(CHECKS, page_data.application_pages[score.application])
             exemption = tr_known(score.findings[rule.id].detail) if outcome == "exempt" else ""
             named.append(NamedApplication(score.application.short_name, link, exemption))
         if named:

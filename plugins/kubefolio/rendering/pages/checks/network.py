@@ -12,9 +12,9 @@ from kubefolio.model.platform import platform
 from kubefolio.model.safeguards.network import judge_blocking, judge_default_deny, judge_encryption, judge_ways_in
 from kubefolio.model.security.workload_security import list_policies
 from kubefolio.rendering.components.encode import counted, fill, sentence
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.support.language import format_number, mark, tr, tr_known
 
 _DOUBTS = {
@@ -25,13 +25,13 @@ _DOUBTS = {
 }
 
 
-def find_ways_in(world: World) -> Proof | None:
+def find_ways_in(page_data: PageData) -> Proof | None:
     """Return how many exposed applications are only reached through TLS."""
-    scorecard = need(world.scorecard)
+    scorecard = need(page_data.scorecard)
     if "route" in scorecard.standard.off or scorecard.standard.of("route").tls is False:
         return None
     outcomes = {score.application: score.findings["route"].outcome for score in scorecard.scores}
-    tls = judge_ways_in(world.facts, outcomes)
+    tls = judge_ways_in(page_data.facts, outcomes)
     if not tls:
         return None
     coverage = tls.coverage
@@ -49,17 +49,17 @@ def find_ways_in(world: World) -> Proof | None:
         coverage.lacking,
     )
     reason += " " + sentence("Exempt what doesn't serve HTTP, such as DNS or a game server.")
-    step = Note(sentence("Use routes with TLS"), reason)
+    step = HeadedNote(sentence("Use routes with TLS"), reason)
     return Proof.of(coverage, how, step if coverage.lacking else None)
 
 
-def find_blocked_attackers(world: World) -> Proof | None:
+def find_blocked_attackers(page_data: PageData) -> Proof | None:
     """Return what CrowdSec and its bouncers counted in a day, else how many addresses it lists."""
-    names = {recognised.software.id for recognised in world.stack if recognised.software}
-    listed = read_count(world, "crowdsec.decisions")
+    names = {recognised.software.id for recognised in page_data.stack if recognised.software}
+    listed = read_count(page_data, "crowdsec.decisions")
     counts = {}
     for measure in BLOCK_COUNTS:
-        if (count := read_count(world, measure.id)) is not None:
+        if (count := read_count(page_data, measure.id)) is not None:
             counts[measure.title] = count
     coverage = judge_blocking(list(counts.values()), is_installed=listed is not None or "crowdsec" in names)
     if not coverage:
@@ -74,10 +74,10 @@ def find_blocked_attackers(world: World) -> Proof | None:
     return Proof.of(coverage, how)
 
 
-def find_isolation(world: World) -> Proof | None:
+def find_isolation(page_data: PageData) -> Proof | None:
     """Return how many applications have default deny, and whether network policies are enforced."""
-    refused = read_count(world, "network_policies.refused") or 0
-    closed = judge_default_deny(world.facts, refused)
+    refused = read_count(page_data, "network_policies.refused") or 0
+    closed = judge_default_deny(page_data.facts, refused)
     if not closed:
         return None
     share = link_coverage(closed)
@@ -86,27 +86,27 @@ def find_isolation(world: World) -> Proof | None:
     elif refused:
         count = link_fact(format_number(refused))
         how = sentence("{share} applications. {count} packets refused in 24 hours", share=share, count=count)
-    elif platform(world.facts).enforces_policies:
+    elif platform(page_data.facts).enforces_policies:
         how = sentence("{share} applications, enforced. No blocked connection was read", share=share)
     else:
         how = sentence("{share} applications. Nothing was seen that enforces it", share=share)
     how = add_doubt(how, closed)
-    if others := len(need(world.all_applications)) - closed.total:
+    if others := len(need(page_data.all_applications)) - closed.total:
         how = counted(
             "{evidence}. No workload was found for {count} other application",
             "{evidence}. No workload was found for {count} other applications",
             others,
             evidence=how,
         )
-    proof = Proof.of(closed, how, _suggest_isolation(world, still_open=closed.lacking))
+    proof = Proof.of(closed, how, _suggest_isolation(page_data, still_open=closed.lacking))
     return replace(proof, by=proof.by or tr("Network policies"))
 
 
-def _suggest_isolation(world: World, still_open: int) -> Note | None:
-    cluster = platform(world.facts)
+def _suggest_isolation(page_data: PageData, still_open: int) -> HeadedNote | None:
+    cluster = platform(page_data.facts)
     if cluster.enforces_policies is False:
         reason = sentence("{network} ignores them here.", network=cluster.network)
-        return Note(sentence("Enforce network policies"), reason) if world.site.shows_gaps else None
+        return HeadedNote(sentence("Enforce network policies"), reason) if page_data.site.shows_gaps else None
     if not still_open:
         return None
     reason = counted(
@@ -116,17 +116,17 @@ def _suggest_isolation(world: World, still_open: int) -> Note | None:
         "except on the host network.",
         still_open,
     )
-    if world.site.shows_gaps and any(policy.allows("Ingress") for policy in list_policies(world.facts)):
+    if page_data.site.shows_gaps and any(policy.allows("Ingress") for policy in list_policies(page_data.facts)):
         reason += " " + sentence("It has no effect on pods for which other policies allow all traffic.")
     if cluster.enforces_policies is None:
         reason += " " + sentence("First check that your network plugin enforces policies.")
-    return Note(sentence("Deny traffic by default"), reason)
+    return HeadedNote(sentence("Deny traffic by default"), reason)
 
 
-def find_encryption(world: World) -> Proof | None:
+def find_encryption(page_data: PageData) -> Proof | None:
     """Return how many pods require mutual TLS, and whether encrypted connections were counted."""
-    encrypted = read_count(world, "mesh.encrypted") or 0
-    mesh = judge_encryption(world.facts, encrypted)
+    encrypted = read_count(page_data, "mesh.encrypted") or 0
+    mesh = judge_encryption(page_data.facts, encrypted)
     if not mesh:
         return None
     share = link_coverage(mesh.coverage)

@@ -9,8 +9,8 @@ from markupsafe import Markup
 
 from kubefolio.model.safeguards.coverage import Coverage, Found
 from kubefolio.rendering.components.encode import fill, sentence
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, tr
 
@@ -27,7 +27,7 @@ class Proof:
     """The evidence: totals, no names."""
     by: str = ""
     """Software that provides it."""
-    step: Note | None = None
+    step: HeadedNote | None = None
     """Next step, and the reason."""
     coverage: Coverage | None = None
     """The verdict that it words."""
@@ -43,7 +43,7 @@ class Proof:
         return bool(coverage.unknown or coverage.outdated) and not coverage.lacking
 
     @classmethod
-    def of(cls, coverage: Coverage, how: Markup, step: Note | None = None) -> Proof:
+    def of(cls, coverage: Coverage, how: Markup, step: HeadedNote | None = None) -> Proof:
         """Return a verdict with its words. What works needs no next step."""
         needed_step = None if coverage.state == "works" else step
         return cls(coverage.state, how, ", ".join(coverage.tools), needed_step, coverage)
@@ -60,15 +60,15 @@ class Statement:
     """What counts as evidence."""
     otherwise: str
     """What the page says if it's only configured; for the manual."""
-    find: Callable[[World], Proof | None]
+    find: Callable[[PageData], Proof | None]
     """Checks the cluster; None if the protection doesn't apply."""
     counts: tuple[str, ...] = ()
     """The fields of the facts whose objects it must all cover."""
 
 
-def read_count(world: World, measure: str) -> int | None:
+def read_count(page_data: PageData, measure: str) -> int | None:
     """Return the value of a measure that counts; None if it wasn't measured."""
-    value = world.measured[measure].value
+    value = page_data.measured[measure].value
     return round(value) if isinstance(value, int | float) else None
 
 

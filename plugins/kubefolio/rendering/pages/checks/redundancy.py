@@ -7,9 +7,9 @@ from dataclasses import replace
 from kubefolio.facts.merge import seen
 from kubefolio.model.safeguards.data import explain_few_replicas, judge_quorum, judge_replicas
 from kubefolio.rendering.components.encode import counted, sentence
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.proof import Proof, add_doubt, link_coverage, link_fact, read_count
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.support.language import mark
 
 _STEPS = {
@@ -20,13 +20,13 @@ _STEPS = {
 }
 
 
-def find_replicas(world: World) -> Proof | None:
+def find_replicas(page_data: PageData) -> Proof | None:
     """Return how many volumes have all their replicas."""
-    whole = judge_replicas(world.storage, seen(world.facts.volume_claims))
+    whole = judge_replicas(page_data.storage, seen(page_data.facts.volume_claims))
     if not whole:
         return None
-    step = Note(
-        sentence(_STEPS[explain_few_replicas(world.facts, world.storage)]),
+    step = HeadedNote(
+        sentence(_STEPS[explain_few_replicas(page_data.facts, page_data.storage)]),
         counted(
             "{count} volume has too few replicas, or all of them on one node.",
             "{count} volumes have too few replicas, or all of them on one node.",
@@ -38,10 +38,10 @@ def find_replicas(world: World) -> Proof | None:
     return replace(proof, has_failed=whole.state == "written" and whole.lacking > 0)
 
 
-def find_quorum(world: World) -> Proof | None:
+def find_quorum(page_data: PageData) -> Proof | None:
     """Return whether the control plane can lose a node."""
-    members = read_count(world, "etcd.members") or 0
-    quorum = judge_quorum(world.facts, members, read_count(world, "etcd.failures_tolerated") or 0)
+    members = read_count(page_data, "etcd.members") or 0
+    quorum = judge_quorum(page_data.facts, members, read_count(page_data, "etcd.failures_tolerated") or 0)
     if not quorum:
         return None
     count = link_fact(str(quorum.total))

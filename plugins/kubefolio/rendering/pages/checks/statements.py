@@ -8,7 +8,7 @@ from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.merge import ROUTE_FIELDS, WORKLOAD_FIELDS
 from kubefolio.model.safeguards.coverage import require_complete_look
 from kubefolio.rendering.components.encode import sentence
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.backups import find_backups, find_restores
 from kubefolio.rendering.pages.checks.credentials import (
     find_certificates,
@@ -136,20 +136,20 @@ STATEMENTS: tuple[Statement, ...] = (
 )
 
 
-def try_statements(world: World) -> Iterable[tuple[Statement, Proof | Missing]]:
+def try_statements(page_data: PageData) -> Iterable[tuple[Statement, Proof | Missing]]:
     """Yield the protections that apply to this cluster, each with its state, or why it couldn't be read."""
     for statement in STATEMENTS:
         try:
-            proof = statement.find(world)
+            proof = statement.find(page_data)
         except NotReadError as error:
             yield statement, error.missing
         else:
             if proof:
-                yield statement, _doubt_total(world, statement, proof)
+                yield statement, _doubt_total(page_data, statement, proof)
 
 
-def _doubt_total(world: World, statement: Statement, proof: Proof) -> Proof:
-    coverage = proof.coverage and require_complete_look(proof.coverage, world.facts, statement.counts)
+def _doubt_total(page_data: PageData, statement: Statement, proof: Proof) -> Proof:
+    coverage = proof.coverage and require_complete_look(proof.coverage, page_data.facts, statement.counts)
     if not coverage or not coverage.gap:
         return proof
     reason = tr_known(coverage.gap.missing)

@@ -24,12 +24,12 @@ from kubefolio.model.safeguards.network import has_host_ports
 from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.rendering.components.encode import counted, format_day
 from kubefolio.rendering.components.links import CHECKS
-from kubefolio.rendering.components.tone import State, Tone
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.components.tone import MarkedState, Tone
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.rendering.pages.checks.gaps import Gaps, describe_gaps
 from kubefolio.rendering.pages.checks.proof import Proof, Statement
 from kubefolio.rendering.pages.checks.statements import FIRST_STEPS, STATEMENTS, try_statements
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, tr_known, trn
 
@@ -71,7 +71,7 @@ class ProtectionRow:
 
     statement: Statement
     by: str
-    state: State
+    state: MarkedState
     how: str
     since: str
     """When its state began; empty if the history has none."""
@@ -85,7 +85,7 @@ class ChecksView:
     has_cluster: bool
     as_of: datetime | None
     rows: list[ProtectionRow]
-    steps: tuple[Note, ...]
+    steps: tuple[HeadedNote, ...]
     checks: tuple[Check, ...]
     trend: tuple[str, Markup] | None
     """How the share of passed checks changed, in words and as a drawing."""
@@ -105,15 +105,15 @@ class ChecksView:
     """Whether a row says "Partly verified", which a visitor could take for "Works partly"."""
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the checks page."""
-    if not world.site.shows_audit:
-        return (_build_picked_page(world),)
+    if not page_data.site.shows_audit:
+        return (_build_picked_page(page_data),)
     description = tr(
         "What protects this cluster, what was seen to work, and what to do next: security, backups, best practices."
     )
-    hide = () if world.has_cluster else ("menu",)
-    return (_build_page(description, _build_view(world), hide),)
+    hide = () if page_data.has_cluster else ("menu",)
+    return (_build_page(description, _build_view(page_data), hide),)
 
 
 def _build_page(description: str, view: ChecksView, hide: tuple[str, ...]) -> Page:
@@ -122,16 +122,18 @@ def _build_page(description: str, view: ChecksView, hide: tuple[str, ...]) -> Pa
     return Page(CHECKS, "checks/page.md.j2", tr("Checks"), description, view, NEEDS, hide, keywords=keywords)
 
 
-def _build_picked_page(world: World) -> Page:
+def _build_picked_page(page_data: PageData) -> Page:
     """Return the page with only the protections that the owner picked, whatever their state."""
-    picked = [statement for statement in STATEMENTS if statement.id in world.site.protections]
-    found = _rank_proofs(world.with_audit()) if picked else {}
-    proofs = {statement: found.get(statement, Proof("absent", Markup())) for statement in picked if world.has_cluster}
+    picked = [statement for statement in STATEMENTS if statement.id in page_data.site.protections]
+    found = _rank_proofs(page_data.with_audit()) if picked else {}
+    proofs = {
+        statement: found.get(statement, Proof("absent", Markup())) for statement in picked if page_data.has_cluster
+    }
     view = ChecksView(
         heading=tr("What protects this cluster"),
-        has_cluster=world.has_cluster,
-        as_of=world.checked_at,
-        rows=[_describe_protection(world, statement, proof) for statement, proof in proofs.items()],
+        has_cluster=page_data.has_cluster,
+        as_of=page_data.checked_at,
+        rows=[_describe_protection(page_data, statement, proof) for statement, proof in proofs.items()],
         steps=(),
         checks=(),
         trend=None,
@@ -144,35 +146,35 @@ def _build_picked_page(world: World) -> Page:
     return _build_page(description, view, () if proofs else ("menu",))
 
 
-def _build_view(world: World) -> ChecksView:
-    proofs = _rank_proofs(world)
-    shown = {statement: proof for statement, proof in proofs.items() if _is_published(world, proof)}
-    scorecard = world.scorecard
-    scorer = world.site.catalogue.scorer
-    checks = _list_checks(world)
+def _build_view(page_data: PageData) -> ChecksView:
+    proofs = _rank_proofs(page_data)
+    shown = {statement: proof for statement, proof in proofs.items() if _is_published(page_data, proof)}
+    scorecard = page_data.scorecard
+    scorer = page_data.site.catalogue.scorer
+    checks = _list_checks(page_data)
     return ChecksView(
-        heading=_summarise(shown.values()) if world.has_cluster else tr("No cluster is connected"),
-        has_cluster=world.has_cluster,
-        as_of=world.checked_at,
-        rows=[_describe_protection(world, statement, proof) for statement, proof in shown.items()],
-        steps=(*_list_protection_steps(proofs), *_list_check_steps(world, checks))[:MAX_STEPS],
+        heading=_summarise(shown.values()) if page_data.has_cluster else tr("No cluster is connected"),
+        has_cluster=page_data.has_cluster,
+        as_of=page_data.checked_at,
+        rows=[_describe_protection(page_data, statement, proof) for statement, proof in shown.items()],
+        steps=(*_list_protection_steps(proofs), *_list_check_steps(page_data, checks))[:MAX_STEPS],
         checks=checks,
-        trend=world.trends.find(world.measured["scorecard.share"]) if checks else None,
-        missing=tr_known(scorecard.missing) if isinstance(scorecard, Missing) and world.has_cluster else "",
+        trend=page_data.trends.find(page_data.measured["scorecard.share"]) if checks else None,
+        missing=tr_known(scorecard.missing) if isinstance(scorecard, Missing) and page_data.has_cluster else "",
         off=", ".join(tr_known(rule.title) for rule in scorer.rules if rule.id in scorer.standard.off),
-        gaps=describe_gaps(world),
-        is_demo=world.facts.example,
-        others=_describe_unverified(world, shown.values()),
-        scope=_describe_scope(world) if checks else "",
-        has_partly_verified=any(_classify(world, proof) == "partly-verified" for proof in shown.values()),
+        gaps=describe_gaps(page_data),
+        is_demo=page_data.facts.example,
+        others=_describe_unverified(page_data, shown.values()),
+        scope=_describe_scope(page_data) if checks else "",
+        has_partly_verified=any(_classify(page_data, proof) == "partly-verified" for proof in shown.values()),
     )
 
 
-def _rank_proofs(world: World) -> _Proofs:
+def _rank_proofs(page_data: PageData) -> _Proofs:
     """Return the protections of the cluster: working ones first, unread ones last."""
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         return {}
-    proofs = dict(try_statements(world))
+    proofs = dict(try_statements(page_data))
 
     def rank(statement: Statement) -> int:
         proof = proofs[statement]
@@ -181,22 +183,22 @@ def _rank_proofs(world: World) -> _Proofs:
     return {statement: proofs[statement] for statement in sorted(proofs, key=rank)}
 
 
-def _is_published(world: World, proof: Proof | Missing) -> bool:
-    return world.site.shows_gaps or isinstance(proof, Missing) or proof.state != "absent"
+def _is_published(page_data: PageData, proof: Proof | Missing) -> bool:
+    return page_data.site.shows_gaps or isinstance(proof, Missing) or proof.state != "absent"
 
 
-def _count_failures(world: World, proof: Proof | Missing) -> int:
+def _count_failures(page_data: PageData, proof: Proof | Missing) -> int:
     """Return for how many objects a protection fails, if it isn't known to work for any and the site may say so."""
-    if isinstance(proof, Missing) or not (proof.coverage and world.site.shows_gaps):
+    if isinstance(proof, Missing) or not (proof.coverage and page_data.site.shows_gaps):
         return 0
     return proof.coverage.lacking if proof.has_failed or proof.state == "unknown" else 0
 
 
-def _classify(world: World, proof: Proof | Missing) -> _Kind:
+def _classify(page_data: PageData, proof: Proof | Missing) -> _Kind:
     """Return which label a protection's row has."""
     if isinstance(proof, Missing):
         return "unread"
-    if _count_failures(world, proof):
+    if _count_failures(page_data, proof):
         return "fails"
     return "partly-verified" if proof.is_partly_verified else proof.state
 
@@ -215,14 +217,14 @@ def _summarise(proofs: Collection[Proof | Missing]) -> str:
     )
 
 
-def _describe_unverified(world: World, proofs: Collection[Proof | Missing]) -> str:
-    counts = ", ".join(_count_unverified(world, proofs))
+def _describe_unverified(page_data: PageData, proofs: Collection[Proof | Missing]) -> str:
+    counts = ", ".join(_count_unverified(page_data, proofs))
     return f"{counts[0].upper()}{counts[1:]}." if counts else ""
 
 
-def _count_unverified(world: World, proofs: Collection[Proof | Missing]) -> Iterator[str]:
+def _count_unverified(page_data: PageData, proofs: Collection[Proof | Missing]) -> Iterator[str]:
     """Yield how many rows have each label but "Verified", in the words of that label."""
-    kinds = Counter(_classify(world, proof) for proof in proofs)
+    kinds = Counter(_classify(page_data, proof) for proof in proofs)
     if count := kinds["partly-verified"]:
         yield trn("{count} is partly verified", "{count} are partly verified", count)
     if count := kinds["partly"]:
@@ -239,43 +241,43 @@ def _count_unverified(world: World, proofs: Collection[Proof | Missing]) -> Iter
         yield trn("{count} wasn't read", "{count} weren't read", count)
 
 
-def _describe_protection(world: World, statement: Statement, proof: Proof | Missing) -> ProtectionRow:
+def _describe_protection(page_data: PageData, statement: Statement, proof: Proof | Missing) -> ProtectionRow:
     if isinstance(proof, Missing):
-        return ProtectionRow(statement, "", State(tr("Not read"), "quiet"), tr_known(proof.missing), "")
-    since = _find_beginning(world, statement, proof.state)
+        return ProtectionRow(statement, "", MarkedState(tr("Not read"), "quiet"), tr_known(proof.missing), "")
+    since = _find_beginning(page_data, statement, proof.state)
     word, tone = WORDS[proof.state]
-    kind = _classify(world, proof)
+    kind = _classify(page_data, proof)
     if kind == "fails":
-        state = State(tr("Fails for {count}", count=_count_failures(world, proof)), "bad")
+        state = MarkedState(tr("Fails for {count}", count=_count_failures(page_data, proof)), "bad")
     elif kind == "partly-verified":
-        state = State(tr("Partly verified"), tone)
+        state = MarkedState(tr("Partly verified"), tone)
     else:
-        state = State(tr(word), tone)
+        state = MarkedState(tr(word), tone)
     return ProtectionRow(statement, proof.by, state, proof.how, since)
 
 
-def _find_beginning(world: World, statement: Statement, state: Found) -> str:
+def _find_beginning(page_data: PageData, statement: Statement, state: Found) -> str:
     """Return the day on which a protection came into its present state, if the history shows that."""
-    for newer, older in pairwise(reversed(world.site.past)):
+    for newer, older in pairwise(reversed(page_data.site.past)):
         if (newer.checks or {}).get(statement.id) != state or older.checks is None:
             break
         if older.checks.get(statement.id) != state:
-            return format_day(newer.at, world.observed_at)
+            return format_day(newer.at, page_data.observed_at)
     return ""
 
 
-def _list_checks(world: World) -> tuple[Check, ...]:
+def _list_checks(page_data: PageData) -> tuple[Check, ...]:
     """Return the checks that apply to at least one application, by the share that passes."""
-    if isinstance(world.scorecard, Missing):
+    if isinstance(page_data.scorecard, Missing):
         return ()
     checks = []
-    covered = _list_covered(world.scorecard)
-    for rule in world.scorecard.rules:
-        outcomes = world.scorecard.outcomes(rule.id)
+    covered = _list_covered(page_data.scorecard)
+    for rule in page_data.scorecard.rules:
+        outcomes = page_data.scorecard.outcomes(rule.id)
         passed = len(outcomes.get("pass", ()))
         failed = len(outcomes.get("fail", ()))
         if passed or failed:
-            trend = world.trends.find(world.measured[f"scorecard.{rule.id.replace('-', '_')}"])
+            trend = page_data.trends.find(page_data.measured[f"scorecard.{rule.id.replace('-', '_')}"])
             unknown = len(outcomes.get("unknown", ()))
             left_out = tuple(_count_left_out(rule, covered))
             checks.append(Check(rule, passed, passed + failed, trend[0] if trend else "", unknown, left_out))
@@ -291,9 +293,9 @@ def _list_covered(scorecard: Scorecard) -> list[Score]:
     ]
 
 
-def _describe_scope(world: World) -> str:
-    total = len(need(world.all_applications))
-    covered = len(_list_covered(need(world.scorecard)))
+def _describe_scope(page_data: PageData) -> str:
+    total = len(need(page_data.all_applications))
+    covered = len(_list_covered(need(page_data.scorecard)))
     if covered == total:
         return ""
     return trn(
@@ -318,33 +320,33 @@ def _count_left_out(rule: Rule, covered: Sequence[Score]) -> Iterator[str]:
         yield tr("Doesn't apply to {count} more", count=len(skipped))
 
 
-def _list_protection_steps(proofs: _Proofs) -> Iterator[Note]:
+def _list_protection_steps(proofs: _Proofs) -> Iterator[HeadedNote]:
     for statement in sorted(proofs, key=lambda statement: FIRST_STEPS.get(statement.id, len(FIRST_STEPS))):
         proof = proofs[statement]
         if isinstance(proof, Proof) and proof.step:
             yield proof.step
 
 
-def _list_check_steps(world: World, checks: Sequence[Check]) -> Iterator[Note]:
+def _list_check_steps(page_data: PageData, checks: Sequence[Check]) -> Iterator[HeadedNote]:
     """Yield how to pass the most failed checks, except those that a protection's next step covers."""
     for check in reversed(checks):
         failed = check.counted - check.passed
         if failed and check.rule.id not in ("network-policy", "route"):
             fix = tr_known(check.rule.fix)
-            failing = need(world.scorecard).outcomes(check.rule.id)["fail"]
+            failing = need(page_data.scorecard).outcomes(check.rule.id)["fail"]
             edits_workload = check.rule.id not in ("quota", "metrics", "disruption-budget")
-            if edits_workload and all(_is_managed(world, score.application) for score in failing):
+            if edits_workload and all(_is_managed(page_data, score.application) for score in failing):
                 fix += " " + tr(
                     "An operator or your distribution may undo a direct edit, so look in its settings first."
                 )
             text = counted(
                 "{count} application fails this. {fix}", "{count} applications fail this. {fix}", failed, fix=fix
             )
-            yield Note(tr_known(check.rule.title), text)
+            yield HeadedNote(tr_known(check.rule.title), text)
 
 
-def _is_managed(world: World, application: Application) -> bool:
+def _is_managed(page_data: PageData, application: Application) -> bool:
     """Return whether an operator or the distribution created some of an application's workloads or pods."""
-    groups = attempt(lambda: list_pod_groups(world.facts, application.workloads, application.pods))
+    groups = attempt(lambda: list_pod_groups(page_data.facts, application.workloads, application.pods))
     workloads = application.workloads if isinstance(groups, Missing) else groups
-    return any(judge_maker(world.facts, workload) in ("operator", "distribution") for workload in workloads)
+    return any(judge_maker(page_data.facts, workload) in ("operator", "distribution") for workload in workloads)

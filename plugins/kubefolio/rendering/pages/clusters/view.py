@@ -13,13 +13,13 @@ from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.problems import list_problems
 from kubefolio.measures import Measurement
 from kubefolio.measures.fleet import SUMS
-from kubefolio.rendering.components.condition import Condition
+from kubefolio.rendering.components.condition import ApplicationState
 from kubefolio.rendering.components.links import CLUSTERS, ENVIRONMENTS, is_listed_elsewhere, relative, team_page
 from kubefolio.rendering.components.notice import DOWN, state_of
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.applications.rows import list_known
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known
 
@@ -37,11 +37,11 @@ NEVER = Missing("none of it could be read", "failed")
 
 
 @frozen
-class Row:
+class ClusterRow:
     """A cluster in the table."""
 
     name: str
-    state: State
+    state: MarkedState
     reason: str
     """Why it, or a part of it, couldn't be read; else empty."""
     as_of: datetime | Missing
@@ -58,7 +58,7 @@ class AttentionRow:
     name: str
     link: str
     product: str
-    condition: Condition
+    condition: ApplicationState
     cluster: str
     team: str
     team_link: str
@@ -70,7 +70,7 @@ class OverviewView:
 
     titles: list[str]
     """Titles of the columns with measures, without the name of a cluster."""
-    rows: list[Row]
+    rows: list[ClusterRow]
     attention: list[AttentionRow]
     more: int
     has_teams: bool
@@ -88,17 +88,17 @@ class Tile(NamedTuple):
 class FirstPageView:
     """Data of `first.md.j2`."""
 
-    row: Row
+    row: ClusterRow
     tiles: tuple[Tile, ...]
     pages: list[Page]
 
 
-def build_overview(fleet: Fleet, worlds: Mapping[str, World], measured: Mapping[str, Measurement]) -> Page:
+def build_overview(fleet: Fleet, data_by_cluster: Mapping[str, PageData], measured: Mapping[str, Measurement]) -> Page:
     """Return the page that compares the clusters."""
     rows = []
     attention = []
     for cluster in fleet:
-        urgent = list(_list_attention(cluster.name, worlds[cluster.name]))
+        urgent = list(_list_attention(cluster.name, data_by_cluster[cluster.name]))
         healthy = measured[f"{cluster.name}/applications.healthy"].value
         count = healthy if isinstance(healthy, Missing) else len(urgent)
         numbers = tuple(measured[f"{cluster.name}/{name}"] for name in COLUMNS)
@@ -117,13 +117,13 @@ def build_overview(fleet: Fleet, worlds: Mapping[str, World], measured: Mapping[
     return Page(CLUSTERS, "clusters/page.md.j2", tr("Clusters"), description, view, ())
 
 
-def _list_attention(cluster: str, world: World) -> Iterator[AttentionRow]:
-    for application, condition in world.conditions.items():
-        record = find_record(world, application)
+def _list_attention(cluster: str, page_data: PageData) -> Iterator[AttentionRow]:
+    for application, condition in page_data.conditions.items():
+        record = find_record(page_data, application)
         if record.needs_attention:
             yield AttentionRow(
                 name=application.short_name,
-                link=relative(CLUSTERS, f"{CLUSTERS}{cluster}/{world.application_pages[application]}"),
+                link=relative(CLUSTERS, f"{CLUSTERS}{cluster}/{page_data.application_pages[application]}"),
                 product=application.product,
                 condition=replace(condition, why=condition.why or "; ".join(list_known(record.remarks))),
                 cluster=cluster,
@@ -132,11 +132,11 @@ def _list_attention(cluster: str, world: World) -> Iterator[AttentionRow]:
             )
 
 
-def build_first_page(cluster: Cluster, world: World, pages: Iterable[Page]) -> Page:
+def build_first_page(cluster: Cluster, page_data: PageData, pages: Iterable[Page]) -> Page:
     """Return the home page of a cluster, which lists its other pages."""
     view = FirstPageView(
         row=_row(cluster),
-        tiles=tuple(list_tiles(world.measured)),
+        tiles=tuple(list_tiles(page_data.measured)),
         pages=[page for page in pages if _is_listed(page)],
     )
     description = tr("What is known of the cluster {name}.", name=cluster.name)
@@ -155,7 +155,7 @@ def list_tiles(measured: Mapping[str, Measurement]) -> Iterator[Tile]:
         yield Tile(taken, measured[whole] if shows_total else None)
 
 
-def _row(cluster: Cluster, attention: int | Missing = NEVER, numbers: tuple[Measurement, ...] = ()) -> Row:
+def _row(cluster: Cluster, attention: int | Missing = NEVER, numbers: tuple[Measurement, ...] = ()) -> ClusterRow:
     times = observation_times(cluster.facts)
     state = state_of(cluster)
     problems = list_problems(cluster.facts)
@@ -163,4 +163,4 @@ def _row(cluster: Cluster, attention: int | Missing = NEVER, numbers: tuple[Meas
     if len(problems) > 1:
         reason = tr("{problem}, and {count} more", problem=reason, count=len(problems) - 1)
     as_of = NEVER if state is DOWN or not times else times[0]
-    return Row(cluster.name, state, reason, as_of, attention, numbers)
+    return ClusterRow(cluster.name, state, reason, as_of, attention, numbers)

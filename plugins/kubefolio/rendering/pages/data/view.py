@@ -15,13 +15,13 @@ from kubefolio.facts.factset import FactSet, observation_times, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
-from kubefolio.facts.repository import DocumentProblem, History
+from kubefolio.facts.repository import CommitHistory, DocumentProblem
 from kubefolio.model.declared import list_undeployed
 from kubefolio.model.kinds import KIND_NAMES
 from kubefolio.rendering.components.links import DATA
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.unread import describe_unread
-from kubefolio.rendering.pages.base import File, Page, World
+from kubefolio.rendering.pages.base import File, Page, PageData
 from kubefolio.rendering.pages.undeployed import FolderGroup
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, tr_known
@@ -87,12 +87,12 @@ class DataView:
     undeployed: Sequence[str] = ()
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the page about the data."""
-    shows_audit = world.site.shows_audit
-    problems = seen(world.facts.document_problems) if shows_audit else ()
-    queries = seen(world.facts.queries) if shows_audit else ()
-    sources = [_describe_source(world.facts, name, has_counts=shows_audit) for name in SOURCES]
+    shows_audit = page_data.site.shows_audit
+    problems = seen(page_data.facts.document_problems) if shows_audit else ()
+    queries = seen(page_data.facts.queries) if shows_audit else ()
+    sources = [_describe_source(page_data.facts, name, has_counts=shows_audit) for name in SOURCES]
     if not shows_audit:  # what the owner could still connect or install is advice
         sources = [replace(source, not_installed=[]) for source in sources if source.rows]
     view = DataView(
@@ -100,10 +100,12 @@ def build_pages(world: World) -> tuple[Page, ...]:
         unanswered=[query for query in queries if isinstance(query.series, Missing)],
         problems=[_describe_problem(problem) for problem in problems[:MAX_PROBLEMS]],
         more_problems=len(problems[MAX_PROBLEMS:]),
-        exceptions=_list_exceptions(world.site),
-        is_private=world.site.is_private,
-        unread=describe_unread(world.facts, for_owner=world.site.is_private) if world.is_partly_read else (),
-        undeployed=[FolderGroup(folder.path, [folder]).label for folder in list_undeployed(world.facts)],
+        exceptions=_list_exceptions(page_data.site),
+        is_private=page_data.site.is_private,
+        unread=describe_unread(page_data.facts, for_owner=page_data.site.is_private)
+        if page_data.is_partly_read
+        else (),
+        undeployed=[FolderGroup(folder.path, [folder]).label for folder in list_undeployed(page_data.facts)],
     )
     description = tr("What was read for this site, when and from where, and what could not be read.")
     return (Page(DATA, "data/page.md.j2", tr("About this data"), description, view, (), prose=True),)
@@ -114,7 +116,7 @@ def _describe_problem(problem: DocumentProblem) -> FileRow:
     return FileRow(place, problem.kind_of_problem, problem.message)
 
 
-def _list_exceptions(site: Site) -> list[FileRow] | None:
+def _list_exceptions(site: PageOptions) -> list[FileRow] | None:
     """Return the exemptions without the accepted values, which only those files may have."""
     if site.is_private or site.exceptions is None:
         return None
@@ -157,7 +159,7 @@ def _describe_reading(name: str, reading: Reading[object], *, has_count: bool) -
     elif origin.partial:
         result = tr("at least {count}", count=len(reading.value)) if has_count else tr("Partly read")
         detail = _describe_partial(origin.partial)
-    elif any(isinstance(fact, History) and fact.complete is False for fact in reading.value):
+    elif any(isinstance(fact, CommitHistory) and fact.complete is False for fact in reading.value):
         result = tr("Partly read")
         detail = tr("Older commits were left out: the clone is shallow, or the history is too long.")
     else:
@@ -185,12 +187,12 @@ def _describe_partial(partial: Partial) -> str:
     return " ".join(sentences)
 
 
-def build_files(world: World) -> tuple[File, ...]:
+def build_files(page_data: PageData) -> tuple[File, ...]:
     """Return `data/status.json`."""
-    return (build_status(world.site, (world.facts,)),)
+    return (build_status(page_data.site, (page_data.facts,)),)
 
 
-def build_status(site: Site, clusters: Sequence[FactSet]) -> File:
+def build_status(site: PageOptions, clusters: Sequence[FactSet]) -> File:
     """Return one JSON object: `oldest` and `latest` are the times of the facts, `max_age_s` the age of old ones."""
     times = list(chain.from_iterable(map(observation_times, clusters)))
     status = {

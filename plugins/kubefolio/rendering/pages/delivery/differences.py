@@ -23,8 +23,8 @@ from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.drift import Difference, list_differences
 from kubefolio.rendering.components.encode import format_day, sentence
 from kubefolio.rendering.components.links import DELIVERY, relative
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.delivery.changes import Line
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.delivery.changes import ChangeLine
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, tr, tr_known
 
@@ -58,7 +58,7 @@ class Drift:
 class Unmanaged:
     """The workloads that Git doesn't manage."""
 
-    lines: list[Line]
+    lines: list[ChangeLine]
     managed_share: str
     gap: str = ""
     """Why there may be more workloads than were read."""
@@ -73,24 +73,26 @@ class NameList:
     more: int
 
 
-def describe_drift(world: World) -> Drift:
+def describe_drift(page_data: PageData) -> Drift:
     """Return the applications that differ, by whether a version is known to."""
-    differing = [application for application in world.with_apart if world.conditions[application].git == "other"]
-    rows = [_describe_drifted(world, application) for application in differing]
+    differing = [
+        application for application in page_data.with_apart if page_data.conditions[application].git == "other"
+    ]
+    rows = [_describe_drifted(page_data, application) for application in differing]
     in_version = [row for row in rows if row.version][:MAX_DIFFERENCES]
     otherwise = [row for row in rows if not row.version][:MAX_NAMES]
     return Drift(in_version, otherwise, more=len(rows) - len(in_version) - len(otherwise))
 
 
-def _describe_drifted(world: World, application: Application) -> Drifted:
-    main_version = world.conditions[application].wanted
+def _describe_drifted(page_data: PageData, application: Application) -> Drifted:
+    main_version = page_data.conditions[application].wanted
     main_first = sorted(list_differences(application), key=lambda difference: difference.declared != main_version)
     return Drifted(
         name=application.short_name,
-        link=relative(DELIVERY, world.application_pages[application]),
+        link=relative(DELIVERY, page_data.application_pages[application]),
         by=application.deployed_by,
         version=main_first[0] if main_first else None,
-        cause=_explain_drift(application, world.observed_at),
+        cause=_explain_drift(application, page_data.observed_at),
     )
 
 
@@ -158,12 +160,12 @@ def describe_unmanaged(facts: FactSet) -> Unmanaged | None:
     ownership = attempt(partial(find_managed_workloads, facts))
     if isinstance(ownership, Missing):
         return None
-    lines = [Line(Markup(), workload.name, _place(workload)) for workload in ownership.unmanaged]
+    lines = [ChangeLine(Markup(), workload.name, _place(workload)) for workload in ownership.unmanaged]
     for workload in ownership.undecided:
         doubt = tr("{place}; not known, since an operator may run it for something in Git", place=_place(workload))
-        lines.append(Line(Markup(), workload.name, doubt))
+        lines.append(ChangeLine(Markup(), workload.name, doubt))
     if more := len(lines[MAX_NAMES:]):
-        lines[MAX_NAMES:] = [Line(Markup(), tr("and {count} more", count=more), "")]
+        lines[MAX_NAMES:] = [ChangeLine(Markup(), tr("and {count} more", count=more), "")]
     managed = len(ownership.owned)
     whole = managed + len(ownership.unmanaged) + len(ownership.undecided)
     share = tr("{count} of {whole}", count=format_number(managed), whole=format_number(whole))

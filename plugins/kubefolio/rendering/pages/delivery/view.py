@@ -17,10 +17,10 @@ from kubefolio.model.platform import platform
 from kubefolio.rendering.components.encode import counted, fill, sentence
 from kubefolio.rendering.components.links import APPLICATIONS, DATA, DELIVERY, DEPENDENCIES, relative
 from kubefolio.rendering.components.verdict import is_unavailable
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.rendering.pages.delivery.changes import (
+    ChangeLine,
     Latest,
-    Line,
     Upgrades,
     describe_latest,
     draw_upgrades,
@@ -36,7 +36,7 @@ from kubefolio.rendering.pages.delivery.differences import (
     list_other_differences,
 )
 from kubefolio.rendering.pages.delivery.waves import StartOrder, describe_start_order
-from kubefolio.rendering.pages.parts import Detail, Note
+from kubefolio.rendering.pages.parts import Detail, HeadedNote
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, tr, tr_known, trn
 
@@ -47,7 +47,7 @@ NEEDS = fields_of("kubernetes", "gitops", "prometheus")
 class DeliveryView:
     """Data of `page.md.j2`."""
 
-    summary: Note
+    summary: HeadedNote
     as_of: datetime | None
     applications: str
     """Link to the list of applications."""
@@ -65,101 +65,105 @@ class DeliveryView:
     """Link to the Dependencies page; empty if the site has none."""
     unmeasured: tuple[Measurement, ...] = ()
     """The metrics without a value. Only the owner is told of those that lack a source."""
-    turnover: tuple[Line, ...] = ()
+    turnover: tuple[ChangeLine, ...] = ()
     """The applications that were added and removed."""
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the delivery page."""
     description = tr(
         "Whether the cluster matches Git, what differs and why, what was deployed last, and what starts first."
     )
     knows_git = any(
-        application.gitops or application.declared or application.manifests for application in world.conditions
+        application.gitops or application.declared or application.manifests for application in page_data.conditions
     )
-    view = _build_view(world)
-    hide = () if knows_git or view.upgrades or view.turnover or isinstance(world.applications, Missing) else ("menu",)
+    view = _build_view(page_data)
+    hide = (
+        () if knows_git or view.upgrades or view.turnover or isinstance(page_data.applications, Missing) else ("menu",)
+    )
     return (Page(DELIVERY, "delivery/page.md.j2", tr("Delivery"), description, view, NEEDS, hide),)
 
 
-def _build_view(world: World) -> DeliveryView:
-    has_git = any(application.gitops for application in world.conditions)
+def _build_view(page_data: PageData) -> DeliveryView:
+    has_git = any(application.gitops for application in page_data.conditions)
     metrics = []
-    if has_git and world.has_cluster:
-        metrics = [taken for taken in world.measured.values() if taken.measure.id.startswith("delivery.")]
+    if has_git and page_data.has_cluster:
+        metrics = [taken for taken in page_data.measured.values() if taken.measure.id.startswith("delivery.")]
     unmeasured = [taken for taken in metrics if isinstance(taken.value, Missing)]
     return DeliveryView(
-        summary=_summarise(world, has_git=has_git),
-        as_of=None if isinstance(world.applications, Missing) else world.applications_checked_at,
-        applications=relative(DELIVERY, f"{world.root}{APPLICATIONS}"),
-        drift=describe_drift(world),
-        latest=describe_latest(world),
-        unmanaged=describe_unmanaged(world.facts) if has_git and world.site.shows_audit else None,
-        upgrades=draw_upgrades(world),
+        summary=_summarise(page_data, has_git=has_git),
+        as_of=None if isinstance(page_data.applications, Missing) else page_data.applications_checked_at,
+        applications=relative(DELIVERY, f"{page_data.root}{APPLICATIONS}"),
+        drift=describe_drift(page_data),
+        latest=describe_latest(page_data),
+        unmanaged=describe_unmanaged(page_data.facts) if has_git and page_data.site.shows_audit else None,
+        upgrades=draw_upgrades(page_data),
         metrics=[taken for taken in metrics if taken not in unmeasured],
-        unmeasured=tuple(taken for taken in unmeasured if world.site.is_private or not is_unavailable(taken.value)),
-        turnover=list_added_and_removed(world),
-        order=describe_start_order(world),
-        others=tuple(list_other_differences(world.facts, has_git=has_git)) if world.site.shows_audit else (),
-        faults=tuple(list_faults(world.facts)),
-        recovery=tuple(_list_node_addresses(world)),
-        rebuild=relative(DELIVERY, DEPENDENCIES) if world.site.places.has(DEPENDENCIES) else "",
+        unmeasured=tuple(taken for taken in unmeasured if page_data.site.is_private or not is_unavailable(taken.value)),
+        turnover=list_added_and_removed(page_data),
+        order=describe_start_order(page_data),
+        others=tuple(list_other_differences(page_data.facts, has_git=has_git)) if page_data.site.shows_audit else (),
+        faults=tuple(list_faults(page_data.facts)),
+        recovery=tuple(_list_node_addresses(page_data)),
+        rebuild=relative(DELIVERY, DEPENDENCIES) if page_data.site.places.has(DEPENDENCIES) else "",
     )
 
 
-def _summarise(world: World, *, has_git: bool) -> Note:
+def _summarise(page_data: PageData, *, has_git: bool) -> HeadedNote:
     """Return a heading with the number of applications that match Git, and what they were compared with."""
-    if isinstance(world.applications, Missing):
-        return Note(tr("Applications weren't read"), _explain_unread(world, world.applications))
-    repository = next(iter(seen(world.facts.repository)), None)
-    if not world.has_cluster:
-        return _summarise_declared(world, repository)
-    if not has_git and not any(application.manifests for application in world.conditions):
-        return _summarise_without_git(world)
-    return _summarise_comparison(world, repository)
+    if isinstance(page_data.applications, Missing):
+        return HeadedNote(tr("Applications weren't read"), _explain_unread(page_data, page_data.applications))
+    repository = next(iter(seen(page_data.facts.repository)), None)
+    if not page_data.has_cluster:
+        return _summarise_declared(page_data, repository)
+    if not has_git and not any(application.manifests for application in page_data.conditions):
+        return _summarise_without_git(page_data)
+    return _summarise_comparison(page_data, repository)
 
 
-def _explain_unread(world: World, gap: Missing) -> Markup:
+def _explain_unread(page_data: PageData, gap: Missing) -> Markup:
     """Return why there's no list of applications. What Git didn't tell is for the owner, and for "About this data"."""
-    if world.is_partly_read and not world.site.is_private and world.site.places.has(DATA):
+    if page_data.is_partly_read and not page_data.site.is_private and page_data.site.places.has(DATA):
         return sentence('<a href="{link}">About this data</a> says why.', link=relative(DELIVERY, DATA))
     return sentence("Not read: {reason}.", reason=tr_known(gap.missing))
 
 
-def _summarise_declared(world: World, repository: Repository | None) -> Note:
-    count = len(world.conditions) + len(world.hidden)
+def _summarise_declared(page_data: PageData, repository: Repository | None) -> HeadedNote:
+    count = len(page_data.conditions) + len(page_data.hidden)
     heading = trn("Git declares {count} application", "Git declares {count} applications", count)
-    if world.is_partly_read:
+    if page_data.is_partly_read:
         heading = trn("Git declares at least {count} application", "Git declares at least {count} applications", count)
     if repository and repository.commit:
         commit = _format_commit(repository)
         text = sentence("Read at commit {commit}. No cluster is connected to compare it with.", commit=commit)
     else:
         text = sentence("No cluster is connected, so there's nothing to compare with.")
-    return Note(heading, text)
+    return HeadedNote(heading, text)
 
 
-def _summarise_without_git(world: World) -> Note:
-    if gap := find_gap(*(getattr(world.facts, field) for field in APPLICATION_FIELDS)):
-        return Note(tr("Argo CD and Flux weren't read"), sentence("Not read: {reason}.", reason=tr_known(gap.missing)))
+def _summarise_without_git(page_data: PageData) -> HeadedNote:
+    if gap := find_gap(*(getattr(page_data.facts, field) for field in APPLICATION_FIELDS)):
+        return HeadedNote(
+            tr("Argo CD and Flux weren't read"), sentence("Not read: {reason}.", reason=tr_known(gap.missing))
+        )
     text = sentence("Neither Argo CD nor Flux was found.")
-    if by_helm := sum(application.deployed_by == "Helm" for application in world.conditions):
+    if by_helm := sum(application.deployed_by == "Helm" for application in page_data.conditions):
         text += " " + counted("Helm installed {count} application.", "Helm installed {count} applications.", by_helm)
-    return Note(tr("Nothing here is deployed from Git"), text)
+    return HeadedNote(tr("Nothing here is deployed from Git"), text)
 
 
-def _summarise_comparison(world: World, repository: Repository | None) -> Note:
-    states = [condition.git for condition in world.conditions.values() if condition.git not in ("", "none")]
+def _summarise_comparison(page_data: PageData, repository: Repository | None) -> HeadedNote:
+    states = [condition.git for condition in page_data.conditions.values() if condition.git not in ("", "none")]
     unknown = states.count("unknown")
     if unknown == len(states):
-        return Note(tr("Nothing was compared with Git"), sentence("The page of each application says why."))
+        return HeadedNote(tr("Nothing was compared with Git"), sentence("The page of each application says why."))
     heading = trn(
         "{same} of {count} application matches Git",
         "{same} of {count} applications match Git",
         len(states) - unknown,
         same=format_number(states.count("same")),
     )
-    controllers = sorted({application.deployed_by for application in world.conditions if application.gitops})
+    controllers = sorted({application.deployed_by for application in page_data.conditions if application.gitops})
     if not controllers:
         text = sentence("By the versions of their images only.")
     elif repository and repository.commit:
@@ -173,19 +177,19 @@ def _summarise_comparison(world: World, repository: Repository | None) -> Note:
         text = sentence("According to {controller}.", controller=", ".join(controllers))
     if unknown:
         text += " " + counted("{count} more wasn't compared.", "{count} more weren't compared.", unknown)
-    if gap := find_gap(*(getattr(world.facts, field) for field in APPLICATION_FIELDS)):
+    if gap := find_gap(*(getattr(page_data.facts, field) for field in APPLICATION_FIELDS)):
         text += " " + sentence("Not read: {reason}.", reason=tr_known(gap.missing))
-    return Note(heading, text)
+    return HeadedNote(heading, text)
 
 
 def _format_commit(repository: Repository) -> Markup:
     return fill("<code>{}</code>", repository.commit[:7])
 
 
-def _list_node_addresses(world: World) -> Iterator[Detail]:
+def _list_node_addresses(page_data: PageData) -> Iterator[Detail]:
     """Yield the nodes that the owner would have to start; only for the private edition."""
-    if not world.site.is_private or platform(world.facts).is_managed:
+    if not page_data.site.is_private or platform(page_data.facts).is_managed:
         return
-    for node in seen(world.facts.nodes):
+    for node in seen(page_data.facts.nodes):
         if node.addresses:
             yield Detail(node.name, ", ".join(address for _type, address in node.addresses if address != node.name))

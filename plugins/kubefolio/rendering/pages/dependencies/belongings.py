@@ -23,7 +23,7 @@ from kubefolio.model.dependencies.roles import CONTROLLERS
 from kubefolio.model.dependencies.secret_supply import StoreAccess, list_supplies
 from kubefolio.model.ownership import Key
 from kubefolio.rendering.components.encode import encode
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.dependencies.data import Belonging, list_backup_access
 from kubefolio.rendering.pages.parts import format_chart, join_known, name_first
 from kubefolio.support.language import mark, tr
@@ -53,41 +53,41 @@ class Need(NamedTuple):
     things: list[Belonging]
 
 
-def list_belongings(world: World, first: Stage) -> Iterator[str]:
+def list_belongings(page_data: PageData, first: Stage) -> Iterator[str]:
     """Yield a line for each kind of thing. `first` is the first stage of the rebuild."""
-    for title, things in list_needs(world, first):
+    for title, things in list_needs(page_data, first):
         names = [f"{name} ({details})" if details else name for name, details, _ in things]
         # One text would be cut.
         yield encode(title) + ": " + Markup(", ").join(map(encode, names)) if names else title
 
 
-def list_needs(world: World, first: Stage) -> Iterator[Need]:
+def list_needs(page_data: PageData, first: Stage) -> Iterator[Need]:
     """Yield each kind of thing. `first` is the first stage of the rebuild."""
 
     def name(what: str, things: Iterable[str | Belonging]) -> Need:
-        distinct = dict.fromkeys(things) if world.site.is_private else {}
+        distinct = dict.fromkeys(things) if page_data.site.is_private else {}
         named = [Belonging(thing) if isinstance(thing, str) else thing for thing in distinct]
         if named[_MAX_NAMED:]:
             named[_MAX_NAMED:] = [Belonging(tr("and {count} more", count=len(named) - _MAX_NAMED))]
         return Need(what, named)
 
-    if world.site.is_private:
-        if endpoints := [version.endpoint for version in seen(world.facts.version) if version.endpoint]:
+    if page_data.site.is_private:
+        if endpoints := [version.endpoint for version in seen(page_data.facts.version) if version.endpoint]:
             yield name(tr("The API server's endpoint"), endpoints)
-        if first.is_foundation and (kinds := list_early_kinds(world.facts, first.applications)):
+        if first.is_foundation and (kinds := list_early_kinds(page_data.facts, first.applications)):
             yield name(tr("CRDs that may have to be applied first, because the next step uses them"), kinds)
-        if foundation := list(_name_foundation(world, first)):
+        if foundation := list(_name_foundation(page_data, first)):
             yield name(tr("To install first, unless the cluster comes with it"), foundation)
-    if any(application.gitops or application.declared for application in world.application_pages):
-        yield name(tr("Access to the Git repository"), _name_roots(world))
-    if world.site.is_private:
-        yield from starmap(name, _list_repository_secrets(world))
-        yield from starmap(name, _list_keys(world))
-    elif world.site.shows_audit:  # these are protections
-        yield from (Need(tr(_SECRET_KEYS[keeper]), []) for keeper in list_secret_keepers(world.facts))
-    yield from starmap(name, list_backup_access(world))
-    yield from starmap(name, _list_default_passwords(world))
-    if by_hand := list_by_hand(world.facts) if world.site.is_private else []:
+    if any(application.gitops or application.declared for application in page_data.application_pages):
+        yield name(tr("Access to the Git repository"), _name_roots(page_data))
+    if page_data.site.is_private:
+        yield from starmap(name, _list_repository_secrets(page_data))
+        yield from starmap(name, _list_keys(page_data))
+    elif page_data.site.shows_audit:  # these are protections
+        yield from (Need(tr(_SECRET_KEYS[keeper]), []) for keeper in list_secret_keepers(page_data.facts))
+    yield from starmap(name, list_backup_access(page_data))
+    yield from starmap(name, _list_default_passwords(page_data))
+    if by_hand := list_by_hand(page_data.facts) if page_data.site.is_private else []:
         names = (Belonging(_qualify(secret.key), tr(_PURPOSES[secret.purpose])) for secret in by_hand)
         yield name(tr("Secrets to create by hand, unless Git, a chart or an operator has them"), names)
         yield Need(tr("Any other Secret that was created by hand"), [])
@@ -95,14 +95,14 @@ def list_needs(world: World, first: Stage) -> Iterator[Need]:
         yield Need(tr("Any Secret that was created by hand"), [])
 
 
-def _list_keys(world: World) -> Iterator[tuple[str, Sequence[str | Belonging]]]:
+def _list_keys(page_data: PageData) -> Iterator[tuple[str, Sequence[str | Belonging]]]:
     """Yield a title for each secret tool in use, with the objects that it's about."""
-    keepers = set(list_secret_keepers(world.facts))
+    keepers = set(list_secret_keepers(page_data.facts))
     sealed: list[str] = []
     homes: set[str] = set()
     keys: list[str] = []
     stores: list[Belonging] = []
-    for supply in list_supplies(world.facts):
+    for supply in list_supplies(page_data.facts):
         sealed += map(_qualify, supply.list_sealed())
         homes.update(controller.namespace for controller in supply.find_running("sealed-secrets"))
         keys += [f"Secret {_qualify(each.key)}" for each in supply.start_secrets if each.purpose == "decryption"]
@@ -120,19 +120,19 @@ def _list_keys(world: World) -> Iterator[tuple[str, Sequence[str | Belonging]]]:
         yield tr(_SECRET_KEYS["external-secrets"]), stores
 
 
-def _list_repository_secrets(world: World) -> Iterator[tuple[str, list[str]]]:
+def _list_repository_secrets(page_data: PageData) -> Iterator[tuple[str, list[str]]]:
     """Yield a title with the Secrets that register repositories with Argo CD, if Git has any."""
     names: list[str] = []
-    for supply in list_supplies(world.facts):
+    for supply in list_supplies(page_data.facts):
         names += (_qualify(secret.key) for secret in supply.repository_secrets)
     if names:
         yield tr("Argo CD's Secrets for repositories"), names
 
 
-def _list_default_passwords(world: World) -> Iterator[tuple[str, list[str]]]:
+def _list_default_passwords(page_data: PageData) -> Iterator[tuple[str, list[str]]]:
     """Yield a title for each backup tool that has a default password, with the Secrets that hold it."""
     by_tool = defaultdict[str, list[str]](list)
-    for supply in list_supplies(world.facts):
+    for supply in list_supplies(page_data.facts):
         for tool, secret in list_default_passwords(supply.scope.facts):
             by_tool[tool].append(f"Secret {secret.namespace}/{secret.name}")
     for tool, secrets in by_tool.items():
@@ -150,7 +150,7 @@ def _qualify(key: Key) -> str:
     return f"{namespace}/{name}" if namespace else name
 
 
-def _name_foundation(world: World, first: Stage) -> Iterator[str]:
+def _name_foundation(page_data: PageData, first: Stage) -> Iterator[str]:
     """Yield the charts of the first stage, and the GitOps controller if it's none of the applications."""
     members = first.applications if first.is_foundation else []
     for application in members:
@@ -160,18 +160,18 @@ def _name_foundation(world: World, first: Stage) -> Iterator[str]:
             name = tr("the chart {name}", name=format_chart(chart))
             yield tr("{path} from {repository}", path=name, repository=chart.repository) if chart.repository else name
     installed = set(map(software_id, members))
-    in_use = {application.deployed_by for application in world.application_pages}
+    in_use = {application.deployed_by for application in page_data.application_pages}
     yield from (name for software, name in CONTROLLERS.items() if name in in_use and software not in installed)
 
 
-def _name_roots(world: World) -> Iterator[Belonging]:
+def _name_roots(page_data: PageData) -> Iterator[Belonging]:
     """Yield each root with its repository, branch and path, and the ApplicationSets that no root syncs.
 
     Roots that deploy no other application are named together if they share a branch. Their charts aren't in Git.
     """
-    read = next((each.remote or each.url for each in seen(world.facts.repository)), "")
+    read = next((each.remote or each.url for each in seen(page_data.facts.repository)), "")
     by_branch = defaultdict[str, dict[str, Belonging]](dict)
-    for root in list_roots(world.facts):
+    for root in list_roots(page_data.facts):
         is_parent = isinstance(root, DeclaredApplication) or root.has_applications
         for source in root.sources:
             branch = join_known(source.repository, source.revision)
@@ -187,6 +187,6 @@ def _name_roots(world: World) -> Iterator[Belonging]:
             yield from roots.values()
         else:
             yield Belonging(branch, tr("for {names}", names=name_first(list(roots), _MAX_ROOTS)))
-    for name, sources in list_root_generators(world.facts):
+    for name, sources in list_root_generators(page_data.facts):
         places = (join_known(each.repository, each.revision) for each in sources if each.path)
         yield from (Belonging(f"ApplicationSet {name}", place) for place in places)

@@ -10,10 +10,10 @@ from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application
 from kubefolio.model.failure.fates import REASONS, is_of_database
 from kubefolio.model.failure.losses import Forecast, Loss, Outcome, forecast_failures, judge_fate
-from kubefolio.model.failure.needs import Provider
+from kubefolio.model.failure.needs import SharedProvider
 from kubefolio.model.failure.room import Amounts, measure_room
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS, OUTCOMES, TITLES
 from kubefolio.rendering.pages.parts import format_more, format_size, join_known
 from kubefolio.support.frozen import frozen
@@ -45,7 +45,7 @@ _INTERRUPTIONS: dict[tuple[str, Outcome], str] = {
 
 
 @frozen
-class Mention:
+class ApplicationLink:
     """A link to an application."""
 
     name: str
@@ -59,7 +59,7 @@ class Cause:
 
     title: str
     explanation: str
-    mentions: list[Mention]
+    mentions: list[ApplicationLink]
     more: str
 
 
@@ -104,19 +104,19 @@ class Failures:
         return {outcome: tr(words) for outcome, words in OUTCOMES.items()}
 
 
-def describe_failures(world: World) -> Failures | None:
+def describe_failures(page_data: PageData) -> Failures | None:
     """Return the section; None without a cluster, since Git doesn't say where pods run."""
-    if not world.has_cluster:
+    if not page_data.has_cluster:
         return None
-    forecast = attempt(lambda: forecast_failures(world.facts))
+    forecast = attempt(lambda: forecast_failures(page_data.facts))
     if isinstance(forecast, Missing):
         return Failures(tr("Can't tell: {reason}.", reason=tr_known(forecast.missing)))
     method = tr("Worked out from where pods and volumes are; no node was switched off.")
-    if scope := _describe_scope(len(forecast.running), len(need(world.all_applications))):
+    if scope := _describe_scope(len(forecast.running), len(need(page_data.all_applications))):
         method += f" {scope}"
-    if not world.site.shows_gaps:
+    if not page_data.site.shows_gaps:
         return Failures(f"{_count_survivors(forecast)} {method}")
-    writer = _Writer(world, forecast)
+    writer = _Writer(page_data, forecast)
     nodes = sorted(forecast.nodes.values(), key=writer.weigh)
     zones = sorted(forecast.zones.values(), key=writer.weigh)
     assumption = tr("It assumes that the node stays off and isn't replaced.")
@@ -182,10 +182,10 @@ def _write_headline(worst: Loss, running: int) -> str:
 class _Writer:
     """Words the failures of one cluster."""
 
-    def __init__(self, world: World, forecast: Forecast) -> None:
-        self._world = world
-        self._pages = world.application_pages
-        self._address = f"{world.root}{DEPENDENCIES}"
+    def __init__(self, page_data: PageData, forecast: Forecast) -> None:
+        self._page_data = page_data
+        self._pages = page_data.application_pages
+        self._address = f"{page_data.root}{DEPENDENCIES}"
         self._running = len(forecast.running)
         self._needs = forecast.needs
 
@@ -222,7 +222,7 @@ class _Writer:
             rest=rest,
             warning=" ".join(_list_warnings(loss)),
             causes=list(self._list_causes(loss)),
-            room=_describe_room(self._world, loss) if self._world.site.is_private else "",
+            room=_describe_room(self._page_data, loss) if self._page_data.site.is_private else "",
         )
 
     def _list_causes(self, loss: Loss) -> Iterator[Cause]:
@@ -250,7 +250,7 @@ class _Writer:
             return tr(EXPLANATIONS[reason])
         nodes = {node.name for node in loss.nodes}
         pods = (pod for application in applications if application in self._pages for pod in application.pods)
-        if any(pod.node in nodes and is_of_database(self._world.facts, pod) for pod in pods):
+        if any(pod.node in nodes and is_of_database(self._page_data.facts, pod) for pod in pods):
             return tr("A database with a standby only fails over if its primary is here at the time.")
         return ""
 
@@ -269,7 +269,7 @@ class _Writer:
         for needed in self._needs[application]:
             if loss.judge_needed(needed) not in lacking:
                 continue
-            if isinstance(needed, Provider):
+            if isinstance(needed, SharedProvider):
                 return tr(_NEEDS[needed.kind])
             if needed in self._pages:
                 return tr("uses {name}", name=needed.short_name)
@@ -279,7 +279,9 @@ class _Writer:
         """Return a cause with its first applications. Hidden ones are only counted."""
         visible = [application for application in details if application in self._pages]
         mentions = [
-            Mention(application.short_name, relative(self._address, self._pages[application]), details[application])
+            ApplicationLink(
+                application.short_name, relative(self._address, self._pages[application]), details[application]
+            )
             for application in visible[:limit]
         ]
         return Cause(title, explanation, mentions, _count_rest(len(details), len(mentions)))
@@ -330,8 +332,8 @@ def _list_warnings(loss: Loss) -> Iterator[str]:
         yield tr("Every workload has a ready pod elsewhere.")
 
 
-def _describe_room(world: World, loss: Loss) -> str:
-    room = measure_room(world.facts, {node.name for node in loss.nodes})
+def _describe_room(page_data: PageData, loss: Loss) -> str:
+    room = measure_room(page_data.facts, {node.name for node in loss.nodes})
     if room is None:
         return ""
     return tr(

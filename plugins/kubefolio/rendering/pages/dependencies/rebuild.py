@@ -21,7 +21,7 @@ from kubefolio.model.reference.scope import count_unrendered
 from kubefolio.model.stack import GROUPS
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.links import DEPENDENCIES
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.dependencies.belongings import Need, list_belongings, list_needs
 from kubefolio.rendering.pages.dependencies.data import (
     DataRow,
@@ -70,58 +70,60 @@ class Rebuild:
     """How many charts and remote bases may need Secrets that `needs` lacks."""
 
 
-def plan_rebuild(world: World) -> Rebuild | None:
+def plan_rebuild(page_data: PageData) -> Rebuild | None:
     """Return how to get the cluster back; None without applications."""
-    if not world.application_pages:
+    if not page_data.application_pages:
         return None
-    stages = list_stages(world.facts)
+    stages = list_stages(page_data.facts)
     if not stages:
         return None
-    shown = stages if world.site.is_private else stages[:MAX_STEPS]
-    room = MAX_LINKS if len(world.application_pages) <= MAX_LINKS else MAX_LINKS // len(shown)
+    shown = stages if page_data.site.is_private else stages[:MAX_STEPS]
+    room = MAX_LINKS if len(page_data.application_pages) <= MAX_LINKS else MAX_LINKS // len(shown)
 
-    with_gaps = list(world.application_pages) if world.site.shows_gaps else []
+    with_gaps = list(page_data.application_pages) if page_data.site.shows_gaps else []
     by_hand = [application for application in with_gaps if not (application.gitops or application.declared)]
-    if find_gap(*pick(world.facts, APPLICATION_FIELDS), tolerate=NEWER_KINDS):
+    if find_gap(*pick(page_data.facts, APPLICATION_FIELDS), tolerate=NEWER_KINDS):
         by_hand = []  # a controller whose objects weren't read may deploy them
     with_data = [application for application in with_gaps if application.claims]
-    circles = list(filter(world.hidden.isdisjoint, _list_all_circles(world))) if with_gaps else []
-    data = list_data(world, with_data)
-    steps = [_describe_stage(world, stage, room) for stage in shown]
+    circles = list(filter(page_data.hidden.isdisjoint, _list_all_circles(page_data))) if with_gaps else []
+    data = list_data(page_data, with_data)
+    steps = [_describe_stage(page_data, stage, room) for stage in shown]
     return Rebuild(
-        belongings=[] if world.site.is_private else list(list_belongings(world, stages[0])),
-        needs=list(list_needs(world, stages[0])) if world.site.is_private else (),
-        unrendered=count_unrendered(world.facts) if world.site.is_private else 0,
-        not_in_git=link_some(world, by_hand, DEPENDENCIES, MAX_NAMED),
+        belongings=[] if page_data.site.is_private else list(list_belongings(page_data, stages[0])),
+        needs=list(list_needs(page_data, stages[0])) if page_data.site.is_private else (),
+        unrendered=count_unrendered(page_data.facts) if page_data.site.is_private else 0,
+        not_in_git=link_some(page_data, by_hand, DEPENDENCIES, MAX_NAMED),
         steps=list(_number_namesakes(steps)),
         more_steps=len(stages) - len(shown),
-        circles=[link_some(world, circle, DEPENDENCIES, MAX_NAMED) for circle in circles[:MAX_CIRCLES]],
+        circles=[link_some(page_data, circle, DEPENDENCIES, MAX_NAMED) for circle in circles[:MAX_CIRCLES]],
         more_circles=len(circles[MAX_CIRCLES:]),
-        data=[*data, *list_unowned_data(world)],
+        data=[*data, *list_unowned_data(page_data)],
         more_data=len(with_data) - len(data),
     )
 
 
-def _list_all_circles(world: World) -> list[list[Application]]:
-    circles = list_circles(world.facts)
-    return [*circles, *(circle for circle in list_secret_circles(world.facts) if circle not in circles)]
+def _list_all_circles(page_data: PageData) -> list[list[Application]]:
+    circles = list_circles(page_data.facts)
+    return [*circles, *(circle for circle in list_secret_circles(page_data.facts) if circle not in circles)]
 
 
-def _describe_stage(world: World, stage: Stage, room: int) -> RebuildStep:
-    most_used_first = sorted(stage.applications, key=lambda member: -len(world.dependencies.used_by(member)))
+def _describe_stage(page_data: PageData, stage: Stage, room: int) -> RebuildStep:
+    most_used_first = sorted(stage.applications, key=lambda member: -len(page_data.dependencies.used_by(member)))
     members = stage.applications if stage.is_foundation else most_used_first
-    volumes = list_volumes(world, stage.applications)
+    volumes = list_volumes(page_data, stage.applications)
     data = trn("{count} volume", "{count} volumes", len(volumes)) if volumes else ""
     lost = ""
-    if world.site.shows_gaps and world.has_cluster:
+    if page_data.site.shows_gaps and page_data.has_cluster:
         lost = describe_lost(volumes)
         oldest = date_backups(volumes)
-        if oldest and world.observed_at:
-            age = max(world.observed_at - oldest, timedelta())
+        if oldest and page_data.observed_at:
+            age = max(page_data.observed_at - oldest, timedelta())
             data = tr("Backups up to {span} old", span=describe_minutes(age.total_seconds() / 60))
-    title = _name_foundation(members) if stage.is_foundation else _name_stage(world, members)
-    names = link_some(world, members, DEPENDENCIES, room)
-    if world.site.is_private and members[room:]:  # people work through all of them, but links would make the page large
+    title = _name_foundation(members) if stage.is_foundation else _name_stage(page_data, members)
+    names = link_some(page_data, members, DEPENDENCIES, room)
+    if (
+        page_data.site.is_private and members[room:]
+    ):  # people work through all of them, but links would make the page large
         names = Markup(", ").join(encode(member.short_name) for member in members)
     return RebuildStep(title, names, data, lost)
 
@@ -146,12 +148,12 @@ def _name_foundation(members: Sequence[Application]) -> str:
     return tr("Network and delivery") if len(groups) > 1 else tr("Delivery")
 
 
-def _name_stage(world: World, members: Sequence[Application]) -> str:
+def _name_stage(page_data: PageData, members: Sequence[Application]) -> str:
     """Return the name of its sync wave, else what its applications are for."""
-    waves = {index_main_waves(world.facts).get(member, 0) for member in members}
-    if len(waves) == 1 and len(world.by_wave) > 1:
+    waves = {index_main_waves(page_data.facts).get(member, 0) for member in members}
+    if len(waves) == 1 and len(page_data.by_wave) > 1:
         wave = waves.pop()
-        if name := dict(world.site.waves).get(wave):
+        if name := dict(page_data.site.waves).get(wave):
             return name
         if wave:
             return tr("Sync wave {number}", number=str(wave).replace("-", "\N{MINUS SIGN}"))

@@ -7,7 +7,7 @@ from datetime import datetime
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import fields_of
 from kubefolio.rendering.components.links import DEPENDENCIES
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.rendering.pages.dependencies.advice import AdviceList, describe_advice
 from kubefolio.rendering.pages.dependencies.failure import Failures, describe_failures
 from kubefolio.rendering.pages.dependencies.rebuild import Rebuild, plan_rebuild
@@ -36,19 +36,19 @@ class DependenciesView:
     is_private: bool = False
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the dependencies page."""
     view = DependenciesView(
-        as_of=world.applications_checked_at,
-        is_declared=not world.has_cluster,
-        unread=world.applications if isinstance(world.applications, Missing) else None,
-        gaps_label=world.site.gaps_label,
-        failures=describe_failures(world) if world.site.shows_audit else None,
-        shared=list_shared(world),
-        rebuild=plan_rebuild(world),
-        advice=describe_advice(world.facts) if world.site.shows_gaps and world.has_cluster else None,
-        is_demo=world.facts.example,
-        is_private=world.site.is_private,
+        as_of=page_data.applications_checked_at,
+        is_declared=not page_data.has_cluster,
+        unread=page_data.applications if isinstance(page_data.applications, Missing) else None,
+        gaps_label=page_data.site.gaps_label,
+        failures=describe_failures(page_data) if page_data.site.shows_audit else None,
+        shared=list_shared(page_data),
+        rebuild=plan_rebuild(page_data),
+        advice=describe_advice(page_data.facts) if page_data.site.shows_gaps and page_data.has_cluster else None,
+        is_demo=page_data.facts.example,
+        is_private=page_data.site.is_private,
     )
     description = tr("What applications share, and in which order they start.")
     if view.failures:

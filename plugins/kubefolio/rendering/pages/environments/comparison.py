@@ -27,7 +27,7 @@ Progress = Literal["waiting", "ahead", "unordered", "tried", "absent", "same"]
 
 
 @frozen
-class Columns:
+class EnvironmentColumns:
     """The environments in the order of promotion."""
 
     environments: list[list[str]]
@@ -37,7 +37,7 @@ class Columns:
 
 
 @frozen
-class Cell:
+class VersionCell:
     """Neighbouring columns with the same version."""
 
     span: int
@@ -46,7 +46,7 @@ class Cell:
     """new, late or absent; else empty."""
 
 
-def arrange_columns(names: Sequence[str]) -> Columns:
+def arrange_columns(names: Sequence[str]) -> EnvironmentColumns:
     """Return a column for each environment, or for each stage if there are many."""
     if len(names) > MAX_COLUMNS:
         columns = [list(stage) for _, stage in groupby(names, key=lambda name: promotion(name)[0])]
@@ -54,7 +54,7 @@ def arrange_columns(names: Sequence[str]) -> Columns:
         columns = [[name] for name in names]
     final = production(names)
     final_index = next((index for index, column in enumerate(columns) if final in column), None)
-    return Columns(columns, tuple(map(_title, columns)), final_index)
+    return EnvironmentColumns(columns, tuple(map(_title, columns)), final_index)
 
 
 def _title(names: Sequence[str]) -> str:
@@ -64,10 +64,10 @@ def _title(names: Sequence[str]) -> str:
     return ", ".join(words)
 
 
-class Comparison:
+class VersionsByColumn:
     """The versions of an application by column. A column's text is empty where it isn't deployed."""
 
-    def __init__(self, application: ApplicationVersions, columns: Columns) -> None:
+    def __init__(self, application: ApplicationVersions, columns: EnvironmentColumns) -> None:
         self._production = columns.production
         self._versions = [_select_versions(application, names) for names in columns.environments]
         self.texts = [_name_versions(versions) for versions in self._versions]
@@ -87,11 +87,11 @@ class Comparison:
             return "tried"
         return "same" if all(self.texts) else "absent"
 
-    def list_cells(self) -> Iterator[Cell]:
+    def list_cells(self) -> Iterator[VersionCell]:
         """Yield a cell for each run of equal neighbours."""
         for text, run in groupby(range(len(self.texts)), key=lambda index: self.texts[index]):
             indexes = list(run)
-            yield Cell(len(indexes), text or tr("Not here"), self._choose_tone(text, indexes))
+            yield VersionCell(len(indexes), text or tr("Not here"), self._choose_tone(text, indexes))
 
     def _choose_tone(self, text: str, indexes: list[int]) -> str:
         if not text:

@@ -9,7 +9,7 @@ from itertools import chain
 
 from markupsafe import Markup
 
-from kubefolio.claims import Verdict
+from kubefolio.claims import ClaimResult
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import readings
 from kubefolio.facts.measure_name import parse_measure_name
@@ -20,9 +20,9 @@ from kubefolio.rendering.components.diagnosis import hide_diagnosis
 from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.links import DATA, EVIDENCE, MEASURES, relative
 from kubefolio.rendering.components.sparkline import Trends
-from kubefolio.rendering.components.tone import State
+from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import anchor, format_target, is_unavailable, list_sources, word_verdict
-from kubefolio.rendering.pages.base import File, Page, World, list_as_json
+from kubefolio.rendering.pages.base import File, Page, PageData, list_as_json
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.rendering.result_days import read_days
 from kubefolio.support.frozen import frozen
@@ -30,14 +30,14 @@ from kubefolio.support.language import tr, tr_known
 
 
 @frozen
-class Proof:
+class ClaimProof:
     """A claim or a measure with its evidence."""
 
     id: Markup
     title: str
     value: Markup
     """The measured value; empty if only the owner can vouch for it."""
-    state: State | None
+    state: MarkedState | None
     """The verdict; None for a measure without a target."""
     target: str
     how: str
@@ -57,7 +57,7 @@ class Proof:
 class EvidenceView:
     """Data of `page.md.j2`."""
 
-    proofs: tuple[Proof, ...]
+    proofs: tuple[ClaimProof, ...]
     read_at: datetime | None
     further: list[Link]
     signed: bool
@@ -65,18 +65,20 @@ class EvidenceView:
     """Whether the site has only the results that the owner chose."""
 
 
-def build_pages(world: World, overview: str = "", pasts: Mapping[str, History] | None = None) -> tuple[Page, ...]:
+def build_pages(
+    page_data: PageData, overview: str = "", pasts: Mapping[str, History] | None = None
+) -> tuple[Page, ...]:
     """Return the page; with several clusters, the one about all of them has their `overview` and their `pasts`."""
     view = EvidenceView(
-        proofs=tuple(_list_proofs(world, pasts or {})),
-        read_at=world.checked_at,
+        proofs=tuple(_list_proofs(page_data, pasts or {})),
+        read_at=page_data.checked_at,
         further=_list_further_pages(overview),
-        signed=SIGNATURE in (world.site.exceptions or ()),
-        is_chosen=not world.site.shows_audit,
+        signed=SIGNATURE in (page_data.site.exceptions or ()),
+        is_chosen=not page_data.site.shows_audit,
     )
     title = tr("How the numbers are checked")
     description = tr("Where the numbers on this site come from.")
-    return (Page(EVIDENCE, "evidence/page.md.j2", title, description, view, _needs(world)),)
+    return (Page(EVIDENCE, "evidence/page.md.j2", title, description, view, _needs(page_data)),)
 
 
 def _list_further_pages(overview: str) -> list[Link]:
@@ -88,35 +90,35 @@ def _list_further_pages(overview: str) -> list[Link]:
     ]
 
 
-def _list_proofs(world: World, pasts: Mapping[str, History]) -> Iterator[Proof]:
+def _list_proofs(page_data: PageData, pasts: Mapping[str, History]) -> Iterator[ClaimProof]:
     """Yield targets, then claims and results as the owner ordered them, then the other measures on their pages."""
-    verdicts = [verdict for verdict in world.verdicts if not _is_unavailable_target(world, verdict, pasts)]
+    verdicts = [verdict for verdict in page_data.verdicts if not _is_unavailable_target(page_data, verdict, pasts)]
     verdicts.sort(key=lambda verdict: not verdict.claim.is_target)
     for verdict in verdicts:
-        yield _prove_claim(world, verdict, pasts)
+        yield _prove_claim(page_data, verdict, pasts)
     judged = {verdict.claim.id for verdict in verdicts}
-    for name in world.site.shown:
-        if name in world.measured and name not in judged:
-            yield _prove_measure(world, world.measured[name])
+    for name in page_data.site.shown:
+        if name in page_data.measured and name not in judged:
+            yield _prove_measure(page_data, page_data.measured[name])
 
 
-def _is_unavailable_target(world: World, verdict: Verdict, pasts: Mapping[str, History]) -> bool:
+def _is_unavailable_target(page_data: PageData, verdict: ClaimResult, pasts: Mapping[str, History]) -> bool:
     taken = verdict.taken
     if not (verdict.claim.is_target and taken):
         return False
-    past = pasts.get(parse_measure_name(taken.measure.id).cluster, world.site.past)
+    past = pasts.get(parse_measure_name(taken.measure.id).cluster, page_data.site.past)
     return is_unavailable(taken.value) and not Trends(past).has_record(taken)
 
 
-def _prove_claim(world: World, verdict: Verdict, pasts: Mapping[str, History]) -> Proof:
+def _prove_claim(page_data: PageData, verdict: ClaimResult, pasts: Mapping[str, History]) -> ClaimProof:
     claim = verdict.claim
     state = word_verdict(verdict)
     if verdict.taken is None:
-        return Proof(anchor(claim.id), claim.sentence, Markup(), state, target="", how=claim.excuse, source="")
-    measured = _prove_measure(world, verdict.taken)
+        return ClaimProof(anchor(claim.id), claim.sentence, Markup(), state, target="", how=claim.excuse, source="")
+    measured = _prove_measure(page_data, verdict.taken)
     reason = tr_known(verdict.reason)
     is_missing = isinstance(verdict.taken.value, Missing)
-    past = pasts.get(parse_measure_name(verdict.taken.measure.id).cluster, world.site.past)
+    past = pasts.get(parse_measure_name(verdict.taken.measure.id).cluster, page_data.site.past)
     days = read_days(verdict, past) if claim.is_result else None
     return replace(
         measured,
@@ -131,9 +133,9 @@ def _prove_claim(world: World, verdict: Verdict, pasts: Mapping[str, History]) -
     )
 
 
-def _prove_measure(world: World, taken: Measurement) -> Proof:
-    taken = taken if world.site.is_private else hide_diagnosis(taken)
-    return Proof(
+def _prove_measure(page_data: PageData, taken: Measurement) -> ClaimProof:
+    taken = taken if page_data.site.is_private else hide_diagnosis(taken)
+    return ClaimProof(
         id=anchor(taken.measure.id),
         title=tr_known(taken.measure.title),
         value=printable(taken),
@@ -141,7 +143,7 @@ def _prove_measure(world: World, taken: Measurement) -> Proof:
         target="",
         how=_explain(taken),
         source="" if is_unavailable(taken.value) else list_sources(taken),
-        trend=world.trends.find(taken),
+        trend=page_data.trends.find(taken),
     )
 
 
@@ -155,18 +157,18 @@ def _explain(taken: Measurement) -> str:
     return tr("{how} The total: {definition}", how=how, definition=tr_known(taken.total.measure.definition))
 
 
-def build_files(world: World) -> tuple[File, ...]:
+def build_files(page_data: PageData) -> tuple[File, ...]:
     """Return `evidence.json`."""
-    return (File("evidence.json", list_as_json(world, "claims", map(_describe, world.verdicts))),)
+    return (File("evidence.json", list_as_json(page_data, "claims", map(_describe, page_data.verdicts))),)
 
 
-def _needs(world: World) -> tuple[str, ...]:
+def _needs(page_data: PageData) -> tuple[str, ...]:
     """Return the FactSet fields behind the measures of all claims."""
-    origins = set(chain.from_iterable(verdict.origins for verdict in world.verdicts))
-    return tuple(name for name, reading in readings(world.facts) if reading.origin in origins)
+    origins = set(chain.from_iterable(verdict.origins for verdict in page_data.verdicts))
+    return tuple(name for name, reading in readings(page_data.facts) if reading.origin in origins)
 
 
-def _describe(verdict: Verdict) -> dict[str, object]:
+def _describe(verdict: ClaimResult) -> dict[str, object]:
     claim = verdict.claim
     taken = verdict.taken
     stated: dict[str, object] = {

@@ -10,16 +10,16 @@ from kubefolio.facts.merge import missing_routes
 from kubefolio.facts.network import ZONES, Zone
 from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.stack import GROUPS
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.exposure import (
     NAMES,
-    Place,
+    MapArea,
     has_route_or_address,
     name_place,
     place_applications,
 )
 from kubefolio.rendering.pages.map.doors import Door, Doors, label_doors, name_main_doors
-from kubefolio.rendering.pages.map.entries import Entry
+from kubefolio.rendering.pages.map.entries import MapEntry
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, tr, trn
 
@@ -30,11 +30,11 @@ _LINE_HEIGHT = 32
 
 
 @frozen
-class Group:
+class MapGroup:
     """The entries of a zone that have the same purpose, entrance or environments."""
 
     name: str
-    entries: list[Entry]
+    entries: list[MapEntry]
     has_cards: bool
 
     @property
@@ -51,7 +51,7 @@ class Area:
     name: str
     count: str
     doors: list[Door]
-    groups: list[Group]
+    groups: list[MapGroup]
     first_column: int
     columns: int
     gateways: int = 0
@@ -62,12 +62,12 @@ class Area:
     """Why another page may have another number for the zone."""
 
 
-def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
+def list_areas(page_data: PageData, entries: Sequence[MapEntry], doors: Doors, *, has_cards: bool) -> Iterator[Area]:
     """Yield the zones that have applications, the most open first."""
     applications = list(chain.from_iterable(entry.members for entry in entries))
-    places = place_applications(applications, has_cluster=world.has_cluster)
+    places = place_applications(applications, has_cluster=page_data.has_cluster)
     by_zone = _place(entries, places)
-    groups: dict[Zone, list[Group]] = {}
+    groups: dict[Zone, list[MapGroup]] = {}
     listed = [entry.members[0] for entry in entries if entry.link]
     has_copies = len({(each.name, each.environments) for each in listed}) > len({each.name for each in listed})
     for zone, members in by_zone.items():
@@ -84,9 +84,9 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         gateways = sum(is_only_entrance(member.ways) for member in placed if member.zone == zone == "internet")
         yield Area(
             zone=zone,
-            name=_name_area(world, zone, places[zone], doors),
+            name=_name_area(page_data, zone, places[zone], doors),
             count=format_number(len(placed)),
-            doors=label_doors(doors[zone], world.site.publisher),
+            doors=label_doors(doors[zone], page_data.site.publisher),
             groups=groups[zone],
             first_column=first_column,
             columns=columns,
@@ -97,23 +97,23 @@ def list_areas(world: World, entries: Sequence[Entry], doors: Doors, *, has_card
         first_column += columns
 
 
-def _place(entries: Sequence[Entry], places: Mapping[Zone, Place]) -> dict[Zone, list[Entry]]:
+def _place(entries: Sequence[MapEntry], places: Mapping[Zone, MapArea]) -> dict[Zone, list[MapEntry]]:
     """Return where the entries are drawn: those without an address may be set apart from their zone."""
     sets_apart = "inside" in places and places["inside"].name != NAMES["inside"]
-    by_zone: dict[Zone, list[Entry]] = {zone: [] for zone in ZONES}
+    by_zone: dict[Zone, list[MapEntry]] = {zone: [] for zone in ZONES}
     for entry in sorted(entries, key=lambda entry: ZONES.index(entry.zone)):
         is_apart = sets_apart and entry.zone == "unknown" and not any(map(has_route_or_address, entry.members))
         by_zone["inside" if is_apart else entry.zone].append(entry)
     return {zone: members for zone, members in by_zone.items() if members}
 
 
-def _name_area(world: World, zone: Zone, place: Place, doors: Doors) -> str:
-    if place.name == NAMES["unknown"] and not doors[zone] and missing_routes(world.facts):
+def _name_area(page_data: PageData, zone: Zone, place: MapArea, doors: Doors) -> str:
+    if place.name == NAMES["unknown"] and not doors[zone] and missing_routes(page_data.facts):
         return tr("Not known: routes were not read")
-    return name_place(world.site, zone, place)
+    return name_place(page_data.site, zone, place)
 
 
-def _explain_count(zone: Zone, place: Place, gateways: int) -> str:
+def _explain_count(zone: Zone, place: MapArea, gateways: int) -> str:
     """Return which of a place's applications are gateways, or are listed as "Not known" on other pages."""
     if gateways:
         return trn("{count} is a gateway", "{count} are gateways", gateways)
@@ -127,15 +127,17 @@ def _explain_count(zone: Zone, place: Place, gateways: int) -> str:
     return tr("Exposure can't be ruled out for {count} of them", count=unknown)
 
 
-def _group_by(name_group: Callable[[Entry], str], entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
-    by_name = defaultdict[str, list[Entry]](list)
+def _group_by(
+    name_group: Callable[[MapEntry], str], entries: Sequence[MapEntry], *, has_cards: bool
+) -> Iterator[MapGroup]:
+    by_name = defaultdict[str, list[MapEntry]](list)
     for entry in entries:
         by_name[name_group(entry)].append(entry)
     for name in sorted(by_name, key=lambda name: (not name, -len(by_name[name]), name)):
-        yield Group(name or tr("No exposure found"), by_name[name], has_cards=has_cards and bool(name))
+        yield MapGroup(name or tr("No exposure found"), by_name[name], has_cards=has_cards and bool(name))
 
 
-def _name_environments(entry: Entry) -> str:
+def _name_environments(entry: MapEntry) -> str:
     names = entry.members[0].environments if entry.link else ()  # hidden applications are only counted
     if not names:
         return tr("Others")
@@ -143,7 +145,7 @@ def _name_environments(entry: Entry) -> str:
     return f"{label}: {', '.join(names)}"
 
 
-def _name_entrances(entry: Entry) -> str:
+def _name_entrances(entry: MapEntry) -> str:
     if not entry.link and not entry.links:  # hidden applications are only counted
         return tr("Others")
     if all(is_only_entrance(member.ways) for member in entry.members):
@@ -153,20 +155,20 @@ def _name_entrances(entry: Entry) -> str:
     return name_main_doors(entry.members)
 
 
-def _name_entrances_and_environments(entry: Entry) -> str:
+def _name_entrances_and_environments(entry: MapEntry) -> str:
     names = [_name_entrances(entry)]
     if entry.link and entry.members[0].environments:
         names.append(_name_environments(entry))
     return " · ".join(filter(None, names))
 
 
-def _group_by_purpose(entries: Sequence[Entry], *, has_cards: bool) -> Iterator[Group]:
+def _group_by_purpose(entries: Sequence[MapEntry], *, has_cards: bool) -> Iterator[MapGroup]:
     for key, name in GROUPS.items():
         if members := [entry for entry in entries if entry.group == key]:
-            yield Group(tr(name), members, has_cards=has_cards and key == "people")
+            yield MapGroup(tr(name), members, has_cards=has_cards and key == "people")
 
 
-def _share_columns(groups: Mapping[Zone, list[Group]]) -> dict[Zone, int]:
+def _share_columns(groups: Mapping[Zone, list[MapGroup]]) -> dict[Zone, int]:
     """Return the number of grid columns of each zone, by the height of its content."""
     heights = {zone: sum(group.height for group in groups[zone]) for zone in groups}
     columns = dict.fromkeys(groups, MIN_COLUMNS)

@@ -14,12 +14,12 @@ from kubefolio.model.applications import Application, find_group
 from kubefolio.model.software import describe
 from kubefolio.rendering.components.encode import fill
 from kubefolio.rendering.components.links import APPLICATIONS, relative
-from kubefolio.rendering.components.tone import State
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.exposure import Access, list_access, list_hosts, name_reach, place_applications
+from kubefolio.rendering.components.tone import MarkedState
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.exposure import ExposedWay, list_access, list_hosts, name_reach, place_applications
 from kubefolio.rendering.pages.map.doors import MAX_DOORS, Doors, name_main_doors
 from kubefolio.rendering.pages.map.machines import find_machines, number_machines
-from kubefolio.rendering.pages.map.request_path import Step, list_steps
+from kubefolio.rendering.pages.map.request_path import PathStep, list_steps
 from kubefolio.rendering.pages.parts import Link, format_more
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr
@@ -38,7 +38,7 @@ _WORST_FIRST = ("bad", "warn", "quiet", "good")
 
 
 @frozen
-class Entry:
+class MapEntry:
     """An application, or a namespace if there are many."""
 
     id: str
@@ -58,8 +58,8 @@ class Entry:
     """Indexes of its nodes."""
     links: tuple[Link, ...]
     """Name and page of the first applications in a namespace."""
-    path: tuple[Step, ...]
-    states: tuple[State, ...]
+    path: tuple[PathStep, ...]
+    states: tuple[MarkedState, ...]
     """Health of each of its applications."""
     rest: Link | None = None
     """Leads to the applications that `links` leaves out."""
@@ -72,7 +72,7 @@ class Entry:
         return min(len(self.members), MAX_SQUARES)
 
     @cached_property
-    def state(self) -> State:
+    def state(self) -> MarkedState:
         """The worst state of its applications."""
         return min(self.states, key=lambda state: _WORST_FIRST.index(state.tone))
 
@@ -98,39 +98,39 @@ def _fails(application: Application) -> bool:
 class EntryBuilder:
     """Builds the entries of the map on one page."""
 
-    def __init__(self, world: World, page: str, doors: Doors) -> None:
-        self._world = world
+    def __init__(self, page_data: PageData, page: str, doors: Doors) -> None:
+        self._page_data = page_data
         self._page = page
         self._doors = doors
-        self._machine_of = number_machines(seen(world.facts.nodes))
-        places = place_applications((*world.conditions, *world.hidden), has_cluster=world.has_cluster)
+        self._machine_of = number_machines(seen(page_data.facts.nodes))
+        places = place_applications((*page_data.conditions, *page_data.hidden), has_cluster=page_data.has_cluster)
         self._set_apart = {member for zone, place in places.items() for member in place.members if member.zone != zone}
 
-    def build(self, *, by_namespace: bool) -> tuple[Entry, ...]:
+    def build(self, *, by_namespace: bool) -> tuple[MapEntry, ...]:
         """Return all entries; hidden applications are only counted."""
         named = self._list_namespaces() if by_namespace else self._list_applications()
         return (*named, *self._count_hidden())
 
-    def _list_applications(self) -> Iterator[Entry]:
-        for application in self._world.conditions:
+    def _list_applications(self) -> Iterator[MapEntry]:
+        for application in self._page_data.conditions:
             link = self._link(application).address
             yield self._build_entry(self._identify(application), application.short_name, [application], link)
 
-    def _list_namespaces(self) -> Iterator[Entry]:
+    def _list_namespaces(self) -> Iterator[MapEntry]:
         by_place = defaultdict(list)
-        for application in self._world.conditions:
+        for application in self._page_data.conditions:
             doors = name_main_doors([application]) if application.zone == "unknown" else ""
             is_apart = application in self._set_apart
             by_place[ZONES.index(application.zone), application.namespace, doors, is_apart].append(application)
         places = sorted(by_place)
         ranked = sorted(places, key=lambda place: (not any(map(_fails, by_place[place])), -len(by_place[place])))
-        is_brief = not self._page and len(self._world.conditions) > LARGE_CLUSTER
+        is_brief = not self._page and len(self._page_data.conditions) > LARGE_CLUSTER
         shown = set(ranked[: MAX_NAMESPACES_AT_HOME if is_brief else MAX_NAMESPACES])
         others: list[Application] = []
         for number, place in enumerate(places):
             members = by_place[place]
             if place in shown:
-                name = self._world.site.labels.of_namespace(members[0].namespace) or tr("several")
+                name = self._page_data.site.labels.of_namespace(members[0].namespace) or tr("several")
                 yield self._build_group(fill("namespace-{}", number), name, members)
             else:
                 others += members
@@ -146,19 +146,19 @@ class EntryBuilder:
             if apart := [application for application in in_zone if application in self._set_apart]:
                 yield f"{zone}-apart", apart
 
-    def _build_group(self, id_: str, name: str, members: Iterable[Application]) -> Entry:
+    def _build_group(self, id_: str, name: str, members: Iterable[Application]) -> MapEntry:
         failing_first = sorted(members, key=lambda member: (not _fails(member), member.short_name))
         return self._build_entry(id_, name, failing_first, link="")
 
     def _link_to_rest(self, count: int) -> Link | None:
         if count <= 0:
             return None
-        return Link(format_more(count), relative(self._page, f"{self._world.root}{APPLICATIONS}"))
+        return Link(format_more(count), relative(self._page, f"{self._page_data.root}{APPLICATIONS}"))
 
-    def _count_hidden(self) -> Iterator[Entry]:
-        for key, members in self._split_by_place(self._world.hidden):
+    def _count_hidden(self) -> Iterator[MapEntry]:
+        for key, members in self._split_by_place(self._page_data.hidden):
             zone = members[0].zone
-            yield Entry(
+            yield MapEntry(
                 id=f"more-{key}",
                 name=format_more(len(members)),
                 zone=zone,
@@ -170,19 +170,19 @@ class EntryBuilder:
                 door=0,
                 nodes="",
                 links=(),
-                path=(Step(tr("Reachable from"), name_reach(self._world, members[0])),),
-                states=(State(""),),
+                path=(PathStep(tr("Reachable from"), name_reach(self._page_data, members[0])),),
+                states=(MarkedState(""),),
             )
 
-    def _build_entry(self, id_: str, name: str, members: Sequence[Application], link: str) -> Entry:
+    def _build_entry(self, id_: str, name: str, members: Sequence[Application], link: str) -> MapEntry:
         first = members[0]
-        ways: list[Access] = []
+        ways: list[ExposedWay] = []
         for member in members:
             ways.extend(list_access(member))
         ways_from_zone = [way for way in ways if way.zone == first.zone]
         hosts = list_hosts(ways_from_zone)
         group, _count = Counter(map(find_group, members)).most_common(1)[0]
-        return Entry(
+        return MapEntry(
             id=id_,
             name=name,
             zone=first.zone,
@@ -196,22 +196,22 @@ class EntryBuilder:
             links=() if link else tuple(map(self._link, members[:MAX_LINKS])),
             rest=self._link_to_rest(len(members) - MAX_LINKS),
             uses=self._identify_used(first) if link else "",
-            path=tuple(list_steps(self._world, members, ways, hosts)),
-            states=tuple(self._world.conditions[member].state for member in members),
+            path=tuple(list_steps(self._page_data, members, ways, hosts)),
+            states=tuple(self._page_data.conditions[member].state for member in members),
         )
 
     def _identify(self, application: Application) -> Markup:
-        slug = self._world.application_pages[application].rstrip("/").rpartition("/")[2]
+        slug = self._page_data.application_pages[application].rstrip("/").rpartition("/")[2]
         return fill("app-{}", slug)
 
     def _identify_used(self, application: Application) -> str:
-        targets = [edge.used for edge in self._world.dependencies.uses(application)]
+        targets = [edge.used for edge in self._page_data.dependencies.uses(application)]
         return Markup(" ").join(self._identify(target) for target in targets if isinstance(target, Application))
 
     def _link(self, application: Application) -> Link:
-        return Link(application.short_name, relative(self._page, self._world.application_pages[application]))
+        return Link(application.short_name, relative(self._page, self._page_data.application_pages[application]))
 
-    def _number_door(self, way: Access) -> int:
+    def _number_door(self, way: ExposedWay) -> int:
         doors = list(self._doors[way.zone])
         return min(doors.index(way.door), MAX_DOORS - 1) if doors else 0
 

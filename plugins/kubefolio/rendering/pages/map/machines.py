@@ -13,7 +13,7 @@ from kubefolio.model.applications import Application
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import CORDONED, node_state
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, trn
@@ -36,18 +36,18 @@ class Machine:
     """The list of those applications."""
 
 
-def link_applications(world: World, page: str) -> dict[str, Link]:
+def link_applications(page_data: PageData, page: str) -> dict[str, Link]:
     """Return how many applications the inventory lists for each node, with a link from a page to that list."""
-    if isinstance(world.facts.pods.value, Missing) or isinstance(world.applications, Missing):
+    if isinstance(page_data.facts.pods.value, Missing) or isinstance(page_data.applications, Missing):
         return {}
     counts = Counter[str]()
-    for application in world.applications:
+    for application in page_data.applications:
         counts.update({pod.node for pod in application.pods})
-    inventory = relative(page, f"{world.root}{APPLICATIONS}")
+    inventory = relative(page, f"{page_data.root}{APPLICATIONS}")
     links: dict[str, Link] = {}
-    for node in seen(world.facts.nodes):
+    for node in seen(page_data.facts.nodes):
         count = counts[node.name]
-        text = _format_count(count, is_partial=bool(world.facts.pods.gap()))
+        text = _format_count(count, is_partial=bool(page_data.facts.pods.gap()))
         links[node.name] = Link(text, f"{inventory}?node={quote(node.name, safe='')}" if count else "")
     return links
 
@@ -74,22 +74,22 @@ def find_machines(application: Application, machine_of: Mapping[str, int]) -> se
     return {machine_of[pod.node] for pod in application.pods if pod.node and pod.node in machine_of}
 
 
-def list_machines(world: World, applications: Iterable[Application], page: str = "") -> Iterator[Machine]:
+def list_machines(page_data: PageData, applications: Iterable[Application], page: str = "") -> Iterator[Machine]:
     """Yield the machines in the order of their indexes."""
-    nodes = seen(world.facts.nodes)
+    nodes = seen(page_data.facts.nodes)
     machine_of = number_machines(nodes)
     application_counts = Counter[int]()
     for application in applications:
         application_counts.update(find_machines(application, machine_of))
-    links = link_applications(world, page)
+    links = link_applications(page_data, page)
     by_number = defaultdict(list)
     for node in nodes:
         by_number[machine_of[node.name]].append(node)
 
     for number, members in sorted(by_number.items()):
         running = ""
-        if not isinstance(world.facts.pods.value, Missing):
-            running = _format_count(application_counts[number], is_partial=bool(world.facts.pods.gap()))
+        if not isinstance(page_data.facts.pods.value, Missing):
+            running = _format_count(application_counts[number], is_partial=bool(page_data.facts.pods.gap()))
         if len(nodes) > MAX_NAMED_NODES:
             yield Machine(members[0].zone or tr("no zone"), _describe_zone(members), running)
         else:

@@ -14,7 +14,7 @@ from kubefolio.rendering.components.links import CLUSTERS
 from kubefolio.rendering.components.links import MEASURES as ADDRESS
 from kubefolio.rendering.components.verdict import is_unavailable
 from kubefolio.rendering.pages.badges.files import list_for_readme
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known
 
@@ -57,38 +57,38 @@ class MeasuresView:
         return slugify(tr("Badges for your README"), "-")
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the catalogue."""
-    available = [taken for taken in world.measured.values() if not is_unavailable(taken.value)]
-    has_advice = world.site.shows_audit
+    available = [taken for taken in page_data.measured.values() if not is_unavailable(taken.value)]
+    has_advice = page_data.site.shows_audit
     if not has_advice:
-        available = [taken for taken in available if _has_result(world, taken)]
+        available = [taken for taken in available if _has_result(page_data, taken)]
     groups = []
     for name, measurements in groupby(sorted(available, key=_group), key=_group):
-        rows = [MeasureRow(taken, read_promql(world, taken.measure.query)) for taken in measurements]
+        rows = [MeasureRow(taken, read_promql(page_data, taken.measure.query)) for taken in measurements]
         groups.append(MeasureGroup(tr_known(title_of(name)), rows))
-    home_url = world.site.address
-    root_url = home_url and f"{home_url}{world.site.places.folder}"
-    if root_url and world.site.cluster:
-        home_url = root_url = f"{root_url}{CLUSTERS}{world.site.cluster}/"
-    more = len(world.measured) - len(available) if has_advice else 0
-    view = MeasuresView(groups, more, list_for_readme(world), root_url, home_url, has_advice)
+    home_url = page_data.site.address
+    root_url = home_url and f"{home_url}{page_data.site.places.folder}"
+    if root_url and page_data.site.cluster:
+        home_url = root_url = f"{root_url}{CLUSTERS}{page_data.site.cluster}/"
+    more = len(page_data.measured) - len(available) if has_advice else 0
+    view = MeasuresView(groups, more, list_for_readme(page_data), root_url, home_url, has_advice)
     description = tr(
         "The {count} numbers of this site: what each counts, and where it comes from.", count=len(available)
     )
     return (Page(ADDRESS, "measures/page.md.j2", tr("Measures"), description, view, (), prose=True),)
 
 
-def _has_result(world: World, taken: Measurement) -> bool:
+def _has_result(page_data: PageData, taken: Measurement) -> bool:
     """Return whether a measure has a value, or the owner shows it: then the lack of one is a result too."""
-    claimed = (verdict.taken.measure.id for verdict in world.verdicts if verdict.taken)
-    chosen = {*world.site.shown, *(world.site.badges or ()), *claimed}
+    claimed = (verdict.taken.measure.id for verdict in page_data.verdicts if verdict.taken)
+    chosen = {*page_data.site.shown, *(page_data.site.badges or ()), *claimed}
     return not isinstance(taken.value, Missing) or taken.measure.id in chosen
 
 
-def read_promql(world: World, query: Query | None) -> str:
+def read_promql(page_data: PageData, query: Query | None) -> str:
     """Return a query as it was asked, in which the public edition has aliases; empty if it wasn't answered."""
-    result = answer(world.facts, query) if query else None
+    result = answer(page_data.facts, query) if query else None
     return result.promql if isinstance(result, QueryResult) else ""
 
 

@@ -9,7 +9,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod
 from kubefolio.measures.base import Unit, format_value
 from kubefolio.model.usage.pods import CurrentUsage
-from kubefolio.rendering.components.notice import Site
+from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.parts import format_size
 from kubefolio.support.arithmetic import exact_sum
@@ -51,30 +51,30 @@ DISK = Resource("disk", mark("All disks"), "bytes")
 FULLEST_DISK = Resource("fullest_disk", mark("Fullest disk"), "bytes")
 
 
-class Amount(NamedTuple):
+class UsedAmount(NamedTuple):
     """Cores or bytes; a lower bound if a part wasn't measured."""
 
     value: float
     is_partial: bool = False
 
 
-def read_amount(resource: Resource, usage: CurrentUsage | None) -> Amount | None:
+def read_amount(resource: Resource, usage: CurrentUsage | None) -> UsedAmount | None:
     """Return the CPU or the memory in a usage; None if it wasn't measured."""
     if usage is None or (resource is CPU and usage.cpu_cores is None):
         return None
-    return Amount(resource.read(usage), usage.is_partial)
+    return UsedAmount(resource.read(usage), usage.is_partial)
 
 
-def add_amounts(amounts: Sequence[Amount | None]) -> Amount | None:
+def add_amounts(amounts: Sequence[UsedAmount | None]) -> UsedAmount | None:
     """Return the sum of those amounts that were measured; None if none was."""
     measured = [amount for amount in amounts if amount is not None]
     if not measured:
         return None
     is_partial = len(measured) < len(amounts) or any(amount.is_partial for amount in measured)
-    return Amount(exact_sum(amount.value for amount in measured), is_partial)
+    return UsedAmount(exact_sum(amount.value for amount in measured), is_partial)
 
 
-class Bar(NamedTuple):
+class ValueBar(NamedTuple):
     """A value with its bar. Length and mark are shares of the full width."""
 
     text: str
@@ -93,7 +93,7 @@ def format_share(share: float, source: Source) -> str:
     return format_percent(max(0, share), 0)
 
 
-def blur_requested(share: float, site: Site) -> float:
+def blur_requested(share: float, site: PageOptions) -> float:
     """Return a requested share; where failed checks are private, in whole percent and never 0."""
     if site.shows_gaps:
         return share

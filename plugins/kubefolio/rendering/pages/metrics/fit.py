@@ -10,7 +10,7 @@ from kubefolio.measures.promql import answer
 from kubefolio.model.usage.fit import FitJudge, Misfit
 from kubefolio.privacy.aliases import if_public, is_hidden
 from kubefolio.rendering.components.encode import format_day
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.metrics.rankings import link_application
 from kubefolio.rendering.pages.parts import Detail, Link, format_size
 from kubefolio.support.language import mark, tr
@@ -41,35 +41,37 @@ class FitRow(NamedTuple):
     detail: Detail | None = None
 
 
-def list_misfits(world: World) -> tuple[list[FitRow], int]:
+def list_misfits(page_data: PageData) -> tuple[list[FitRow], int]:
     """Return the containers that were killed, then those with the most memory at stake, and how many more there are."""
-    queries = world.site.catalogue.by_id
-    peaks = answer(world.facts, queries["container.peaks"])
-    memory = answer(world.facts, queries["workload.memory"])
-    now = world.facts.queries.origin.observed_at
-    if not world.site.shows_gaps or isinstance(peaks, Missing) or isinstance(memory, Missing) or now is None:
+    queries = page_data.site.catalogue.by_id
+    peaks = answer(page_data.facts, queries["container.peaks"])
+    memory = answer(page_data.facts, queries["workload.memory"])
+    now = page_data.facts.queries.origin.observed_at
+    if not page_data.site.shows_gaps or isinstance(peaks, Missing) or isinstance(memory, Missing) or now is None:
         return [], 0
     if peaks.warnings:  # the highest value may be in the part that's missing
         return [], 0
     judge = FitJudge(peaks, memory, now)
-    found = [misfit for application in world.application_pages for misfit in judge.judge(application, world.pods)]
+    found = [
+        misfit for application in page_data.application_pages for misfit in judge.judge(application, page_data.pods)
+    ]
     misfits = [misfit for misfit in found if not is_hidden(misfit.workload, misfit.container.name)]
     misfits.sort(key=lambda misfit: (misfit.problem != "killed", -misfit.bytes_at_stake * misfit.pods))
     urgent_first = sorted(misfits, key=lambda misfit: misfit.problem not in _URGENT)
     chosen = sorted(urgent_first[:_MOST], key=misfits.index)
-    return [_describe(world, misfit) for misfit in chosen], len(misfits) - len(chosen)
+    return [_describe(page_data, misfit) for misfit in chosen], len(misfits) - len(chosen)
 
 
-def explain_unjudged(world: World) -> Missing | None:
+def explain_unjudged(page_data: PageData) -> Missing | None:
     """Return why the containers couldn't be compared, if Prometheus was asked and didn't give a whole answer."""
-    asked = (result for result in seen(world.facts.queries) if result.id == "container.peaks")
-    result = next(asked, None) if world.site.is_private else None
+    asked = (result for result in seen(page_data.facts.queries) if result.id == "container.peaks")
+    result = next(asked, None) if page_data.site.is_private else None
     if result and isinstance(result.series, Missing):
         return result.series
     return Missing("Prometheus's answer may be incomplete", "failed") if result and result.warnings else None
 
 
-def _describe(world: World, misfit: Misfit) -> FitRow:
+def _describe(page_data: PageData, misfit: Misfit) -> FitRow:
     container = misfit.container
     is_urgent = misfit.problem in _URGENT
     if is_urgent:
@@ -81,14 +83,16 @@ def _describe(world: World, misfit: Misfit) -> FitRow:
     has_own_name = misfit.workload not in (*misfit.application.names, container.name)
     names = (misfit.workload, container.name) if has_own_name else (container.name,)
     name = ": ".join(filter(if_public, names))
-    link = link_application(world, misfit.application)
+    link = link_application(page_data, misfit.application)
     highest = format_size(misfit.highest_bytes) if misfit.highest_bytes else tr("not measured")
-    return FitRow(link, name, highest, setting, tr(_FINDINGS[misfit.problem]), is_urgent, _find_detail(world, misfit))
+    return FitRow(
+        link, name, highest, setting, tr(_FINDINGS[misfit.problem]), is_urgent, _find_detail(page_data, misfit)
+    )
 
 
-def _find_detail(world: World, misfit: Misfit) -> Detail | None:
+def _find_detail(page_data: PageData, misfit: Misfit) -> Detail | None:
     if misfit.killed_at:
-        return Detail(tr("When"), format_day(misfit.killed_at, world.observed_at))
+        return Detail(tr("When"), format_day(misfit.killed_at, page_data.observed_at))
     if misfit.problem == "low-request":
         return Detail(tr("Excess"), format_size(misfit.bytes_at_stake))
     if misfit.problem == "unused":

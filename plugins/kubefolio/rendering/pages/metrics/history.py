@@ -10,9 +10,9 @@ from markupsafe import Markup
 
 from kubefolio.facts.metrics import Point
 from kubefolio.facts.past.history import YEAR
-from kubefolio.rendering.components.chart import WEEK, Window, draw_chart
+from kubefolio.rendering.components.chart import WEEK, ChartWindow, draw_chart
 from kubefolio.rendering.components.encode import format_day
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.metrics.amounts import Resource
 from kubefolio.rendering.pages.metrics.totals import Total
 from kubefolio.support.language import tr
@@ -27,25 +27,27 @@ class LongView(NamedTuple):
     charts: Mapping[Resource, Markup]
 
 
-def draw_long_view(world: World, totals: Mapping[Resource, Total | None]) -> LongView | None:
+def draw_long_view(page_data: PageData, totals: Mapping[Resource, Total | None]) -> LongView | None:
     """Return the last year of the history; None unless it covers more than the week that Prometheus has."""
-    now = world.facts.queries.origin.observed_at
+    now = page_data.facts.queries.origin.observed_at
     if now is None:
         return None
     today = datetime.combine(now, time(), UTC)
-    days = {resource: _list_days(world, resource, today) for resource, total in totals.items() if total and total.week}
+    days = {
+        resource: _list_days(page_data, resource, today) for resource, total in totals.items() if total and total.week
+    }
     start = min((points[0].at for points in days.values() if points), default=today)
     if today - start <= WEEK:
         return None
-    window = Window(start, today, int(_DAY.total_seconds()))
+    window = ChartWindow(start, today, int(_DAY.total_seconds()))
     charts = {resource: draw_chart(tr(resource.title), days[resource], "ratio", window, top=1) for resource in days}
     return LongView(tr("Since {day}", day=format_day(start, now)), charts)
 
 
-def _list_days(world: World, resource: Resource, today: datetime) -> list[Point]:
+def _list_days(page_data: PageData, resource: Resource, today: datetime) -> list[Point]:
     """Return the last recorded share of each day that has one."""
     shares = {}
-    for state in world.site.past:
+    for state in page_data.site.past:
         day = datetime.combine(state.at, time(), UTC)
         share = (state.measures or {}).get(f"{resource.name}.usage")
         if isinstance(share, int | float) and today - YEAR < day <= today:

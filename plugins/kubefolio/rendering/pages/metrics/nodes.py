@@ -16,9 +16,9 @@ from kubefolio.facts.workloads import Pod
 from kubefolio.measures.promql import answer
 from kubefolio.model.usage.nodes import read_present
 from kubefolio.rendering.components.links import METRICS
-from kubefolio.rendering.components.tone import State, node_state
+from kubefolio.rendering.components.tone import MarkedState, node_state
 from kubefolio.rendering.components.usage import qualify
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map.machines import link_applications
 from kubefolio.rendering.pages.metrics.amounts import (
     CPU,
@@ -26,9 +26,9 @@ from kubefolio.rendering.pages.metrics.amounts import (
     FULLEST_DISK,
     LEAST_SHARE,
     MEMORY,
-    Bar,
     Resource,
     Source,
+    ValueBar,
     blur_requested,
     format_share,
 )
@@ -40,9 +40,9 @@ class NodeRow(NamedTuple):
     """A node, with a bar for each resource that was measured."""
 
     name: str
-    trouble: State | None
+    trouble: MarkedState | None
     applications: Link | None
-    bars: list[Bar | None]
+    bars: list[ValueBar | None]
     is_virtual: bool = False
     pods: str = ""
     """Its pods, against the most that it takes; empty unless all pods were read."""
@@ -51,33 +51,33 @@ class NodeRow(NamedTuple):
 class NodeLoad:
     """The used or requested share of each node's resources."""
 
-    def __init__(self, world: World) -> None:
-        self._world = world
-        self.nodes: dict[str, Node] = {node.name: node for node in seen(world.facts.nodes)}
+    def __init__(self, page_data: PageData) -> None:
+        self._page_data = page_data
+        self.nodes: dict[str, Node] = {node.name: node for node in seen(page_data.facts.nodes)}
         self.pods = defaultdict[str, list[Pod]](list)
-        for pod in seen(world.facts.pods):
+        for pod in seen(page_data.facts.pods):
             self.pods[pod.node].append(pod)
-        self.lacks_pods = bool(world.facts.pods.gap())
+        self.lacks_pods = bool(page_data.facts.pods.gap())
         self.exported = {resource: self._read_exporters(resource) for resource in (CPU, MEMORY, DISK)}
         self.source: Source = "Prometheus"
         self.shares = dict(self.exported)
-        has_own_query = any(query.id == "node.disk" for query in world.site.catalogue.own_queries)
+        has_own_query = any(query.id == "node.disk" for query in page_data.site.catalogue.own_queries)
         if not has_own_query and (fullest := self._read_exporters(FULLEST_DISK)):
             del self.shares[DISK]
             self.shares[FULLEST_DISK] = fullest
         hosts = {*self.exported[MEMORY], *self.exported[CPU]}
         if not any(host in self.nodes or not self.nodes for host in hosts):
-            self.source = "metrics-server" if seen(world.facts.node_usage) else "requests"
+            self.source = "metrics-server" if seen(page_data.facts.node_usage) else "requests"
             self.shares = {resource: self._read_shares(resource) for resource in (CPU, MEMORY)}
 
     def _read_exporters(self, resource: Resource) -> dict[str, float]:
         """Return the current shares by node."""
-        facts = self._world.facts
-        return read_present(facts, answer(facts, self._world.site.catalogue.by_id[f"node.{resource.name}"]))
+        facts = self._page_data.facts
+        return read_present(facts, answer(facts, self._page_data.site.catalogue.by_id[f"node.{resource.name}"]))
 
     def read_amounts(self, resource: Resource) -> Mapping[str, float]:
         """Return what Kubernetes itself knows of each node: its usage, else its requests."""
-        facts = self._world.facts
+        facts = self._page_data.facts
         if self.source == "metrics-server":
             return {usage.name: resource.read(usage) for usage in seen(facts.node_usage)}
         if isinstance(facts.pods.value, Missing):
@@ -97,7 +97,7 @@ class NodeLoad:
 
     def list_rows(self) -> list[NodeRow]:
         """Return the nodes in trouble, and then the others, the fullest first and the virtual ones last."""
-        links = link_applications(self._world, METRICS)
+        links = link_applications(self._page_data, METRICS)
         rows = []
         for name in sorted(self.nodes or set[str]().union(*self.shares.values())):
             state = node_state(self.nodes[name]) if self.nodes else None
@@ -116,31 +116,33 @@ class NodeLoad:
             return format_number(count)
         return tr("{count} of {whole}", count=count, whole=node.allocatable.pods)
 
-    def _draw(self, name: str, resource: Resource) -> Bar | None:
+    def _draw(self, name: str, resource: Resource) -> ValueBar | None:
         share = self.shares[resource].get(name)
         if share is None:
             return None
-        site = self._world.site
+        site = self._page_data.site
         if self.source == "requests":
             share = blur_requested(share, site)
             text = qualify(format_share(share, self.source), is_partial=self.lacks_pods)
-            return None if self.lacks_pods and share < LEAST_SHARE else Bar(text, share)
+            return None if self.lacks_pods and share < LEAST_SHARE else ValueBar(text, share)
         if name in self.nodes and self.nodes[name].is_down:  # its last values outlast it by minutes
             return None
         text = format_share(share, self.source)
         size = self.find_size(name, resource)
         if self.lacks_pods or not size:
-            return Bar(text, share)
+            return ValueBar(text, share)
         requested = resource.add_requests(self.pods[name])
         mark = blur_requested(requested / size, site)
-        return Bar(text, share, mark, resource.format(requested) if site.shows_gaps else format_share(mark, "requests"))
+        return ValueBar(
+            text, share, mark, resource.format(requested) if site.shows_gaps else format_share(mark, "requests")
+        )
 
-    def describe_requested(self, resource: Resource, amount: float, size: float) -> Bar:
+    def describe_requested(self, resource: Resource, amount: float, size: float) -> ValueBar:
         """Return the requests of several nodes. Where failed checks are private, none look like very few."""
-        if self._world.site.shows_gaps or amount / size >= LEAST_SHARE:
-            return Bar(resource.format(amount), amount / size)
-        share = blur_requested(0, self._world.site)
-        return Bar(format_share(share, "requests"), share)
+        if self._page_data.site.shows_gaps or amount / size >= LEAST_SHARE:
+            return ValueBar(resource.format(amount), amount / size)
+        share = blur_requested(0, self._page_data.site)
+        return ValueBar(format_share(share, "requests"), share)
 
 
 def _rank(row: NodeRow) -> tuple[bool, bool, float]:

@@ -10,15 +10,15 @@ from kubefolio.model.data.storage import Stored
 from kubefolio.model.usage.pods import list_running
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.links import METRICS, relative
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.metrics.amounts import (
     CPU,
     DISK,
     MEMORY,
-    Amount,
-    Bar,
     Resource,
     Source,
+    UsedAmount,
+    ValueBar,
     read_amount,
 )
 from kubefolio.rendering.pages.parts import Link
@@ -28,7 +28,7 @@ MOST_LISTED = {MEMORY: 8, CPU: 3}
 """How many of the largest users of each resource are listed."""
 
 
-_Column = dict[Application, Amount]
+_Column = dict[Application, UsedAmount]
 
 
 class Ranking(NamedTuple):
@@ -37,23 +37,23 @@ class Ranking(NamedTuple):
     sources: Sequence[Source]
     """Where the usage is from; empty for a ranking by requests."""
     resources: list[Resource]
-    rows: dict[Link, list[Bar | None]]
+    rows: dict[Link, list[ValueBar | None]]
     unmeasured: int
     """Number of running applications that no source knows."""
     applications: Sequence[Application] = ()
     """Those that have a row."""
 
 
-def rank_applications(world: World) -> Ranking:
+def rank_applications(page_data: PageData) -> Ranking:
     """Return the applications that use the most, or else those that request the most."""
-    usage = world.current_usage
-    columns = {resource: read_column(world, resource) for resource in MOST_LISTED}
-    running = [application for application in world.application_pages if list_running(application.pods)]
+    usage = page_data.current_usage
+    columns = {resource: read_column(page_data, resource) for resource in MOST_LISTED}
+    running = [application for application in page_data.application_pages if list_running(application.pods)]
     unmeasured = sum(application not in columns[MEMORY] for application in running)
-    if not usage and not world.site.shows_gaps:
+    if not usage and not page_data.site.shows_gaps:
         # Missing requests are a failed check, so neither a zero nor the end of the list may point to them.
         # Even a short list, subtracted from the totals, says something about the rest.
-        count = min(MOST_LISTED[MEMORY], len(running) // 2) if world.site.shows_audit else 0
+        count = min(MOST_LISTED[MEMORY], len(running) // 2) if page_data.site.shows_audit else 0
         largest = _find_largest(columns[MEMORY], count)
         chosen = largest if len(largest) == count else []
         del columns[CPU]
@@ -61,40 +61,42 @@ def rank_applications(world: World) -> Ranking:
         chosen = [
             largest for resource, count in MOST_LISTED.items() for largest in _find_largest(columns[resource], count)
         ]
-    if usage and (data := _read_data(world, chosen)):
+    if usage and (data := _read_data(page_data, chosen)):
         columns[DISK] = data
     bars = [_draw(column, resource, chosen) for resource, column in columns.items()]
     rows = {
-        link_application(world, application): [column.get(application) for column in bars] for application in chosen
+        link_application(page_data, application): [column.get(application) for column in bars] for application in chosen
     }
     sources = sorted({current.source for current in usage.values()})
     return Ranking(sources, list(columns), rows, unmeasured, chosen)
 
 
-def read_column(world: World, resource: Resource) -> _Column:
+def read_column(page_data: PageData, resource: Resource) -> _Column:
     """Return what each measured application uses; if none is measured, what each requests."""
     column = {}
-    for application in world.application_pages:
-        if not world.current_usage:
-            is_partial = bool(world.facts.pods.gap(application.namespace))
-            column[application] = Amount(resource.add_requests(application.pods), is_partial)
-        elif amount := read_amount(resource, world.current_usage.get(application)):
+    for application in page_data.application_pages:
+        if not page_data.current_usage:
+            is_partial = bool(page_data.facts.pods.gap(application.namespace))
+            column[application] = UsedAmount(resource.add_requests(application.pods), is_partial)
+        elif amount := read_amount(resource, page_data.current_usage.get(application)):
             column[application] = amount
     return column
 
 
-def _read_data(world: World, applications: Sequence[Application]) -> _Column:
+def _read_data(page_data: PageData, applications: Sequence[Application]) -> _Column:
     column = {}
     for application in applications:
-        volumes = list_measured_volumes(world, application)
+        volumes = list_measured_volumes(page_data, application)
         if measured := [volume.own_bytes for volume in volumes if volume.own_bytes is not None]:
-            column[application] = Amount(exact_sum(measured), len(measured) < len(application.claims))
+            column[application] = UsedAmount(exact_sum(measured), len(measured) < len(application.claims))
     return column
 
 
-def list_measured_volumes(world: World, application: Application) -> list[Stored]:
+def list_measured_volumes(page_data: PageData, application: Application) -> list[Stored]:
     """Return the volumes of an application that are measured and not hidden."""
-    volumes = [world.storage.of(claim) for claim in application.claims if not is_hidden(claim.name, claim.namespace)]
+    volumes = [
+        page_data.storage.of(claim) for claim in application.claims if not is_hidden(claim.name, claim.namespace)
+    ]
     return [volume for volume in volumes if volume.measured_size]
 
 
@@ -103,16 +105,16 @@ def _find_largest(column: _Column, count: int) -> list[Application]:
     return sorted(users, key=lambda application: -column[application].value)[:count]
 
 
-def _draw(column: _Column, resource: Resource, chosen: Sequence[Application]) -> dict[Application, Bar]:
+def _draw(column: _Column, resource: Resource, chosen: Sequence[Application]) -> dict[Application, ValueBar]:
     """Return the bars of a column, all to one scale."""
     amounts = {application: column[application] for application in chosen if application in column}
     scale = max((amount.value for amount in amounts.values()), default=0) or 1
-    bars = {application: Bar("") for application in chosen if resource is DISK and not application.claims}
+    bars = {application: ValueBar("") for application in chosen if resource is DISK and not application.claims}
     for application, amount in amounts.items():
-        bars[application] = Bar(resource.format(amount.value, is_partial=amount.is_partial), amount.value / scale)
+        bars[application] = ValueBar(resource.format(amount.value, is_partial=amount.is_partial), amount.value / scale)
     return bars
 
 
-def link_application(world: World, application: Application) -> Link:
+def link_application(page_data: PageData, application: Application) -> Link:
     """Return the link to an application."""
-    return Link(application.short_name, relative(METRICS, world.application_pages[application]))
+    return Link(application.short_name, relative(METRICS, page_data.application_pages[application]))

@@ -15,9 +15,9 @@ from kubefolio.measures.queries import HOUR_S
 from kubefolio.measures.usage import add_up_peaks, add_up_week, find_node_total
 from kubefolio.model.usage.nodes import NodeTotal, is_current
 from kubefolio.model.usage.peaks import Peaks
-from kubefolio.rendering.components.chart import Mark, draw_chart
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Bar, Resource, Source, format_share
+from kubefolio.rendering.components.chart import LevelLine, draw_chart
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.metrics.amounts import CPU, DISK, MEMORY, Resource, Source, ValueBar, format_share
 from kubefolio.rendering.pages.metrics.nodes import NodeLoad
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.language import tr
@@ -29,7 +29,7 @@ _MOSTLY = 0.9
 class Total(NamedTuple):
     """One resource of all nodes that were measured."""
 
-    bar: Bar
+    bar: ValueBar
     size: str = ""
     coverage: str = ""
     """Says so if those aren't exactly the cluster's nodes."""
@@ -41,18 +41,18 @@ class Total(NamedTuple):
     is_requested: bool = False
 
 
-def add_up(world: World, load: NodeLoad) -> tuple[Source, dict[Resource, Total | None]]:
+def add_up(page_data: PageData, load: NodeLoad) -> tuple[Source, dict[Resource, Total | None]]:
     """Return the source of the totals, and the total of each resource that it can know."""
-    totals = {resource: _read_prometheus(world, load, resource) for resource in (CPU, MEMORY, DISK)}
+    totals = {resource: _read_prometheus(page_data, load, resource) for resource in (CPU, MEMORY, DISK)}
     if load.source != "Prometheus" and not (totals[CPU] or totals[MEMORY]):
         return load.source, {resource: _add_amounts(load, resource) for resource in (CPU, MEMORY)}
     return "Prometheus", totals
 
 
-def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total | None:
+def _read_prometheus(page_data: PageData, load: NodeLoad, resource: Resource) -> Total | None:
     """Return the sum of the nodes' rows, or else the answer to the query for the whole cluster."""
-    week = _read_week(world, resource)
-    of_nodes = find_node_total(world.facts, world.site.catalogue.by_id[f"cluster.{resource.name}"])
+    week = _read_week(page_data, resource)
+    of_nodes = find_node_total(page_data.facts, page_data.site.catalogue.by_id[f"cluster.{resource.name}"])
     if of_nodes:
         share = of_nodes.share
         total = _describe(load, resource, share, of_nodes.nodes)
@@ -62,22 +62,24 @@ def _read_prometheus(world: World, load: NodeLoad, resource: Resource) -> Total 
     else:
         return None
     if resource is DISK:
-        total = _with_disk_size(total, share, _find_disk_size(world, of_nodes))
-    return total._replace(week=_draw_week(world, resource, total, week, of_nodes))
+        total = _with_disk_size(total, share, _find_disk_size(page_data, of_nodes))
+    return total._replace(week=_draw_week(page_data, resource, total, week, of_nodes))
 
 
-def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Point], now: NodeTotal | None) -> Markup:
+def _draw_week(
+    page_data: PageData, resource: Resource, total: Total, week: Sequence[Point], now: NodeTotal | None
+) -> Markup:
     """Return the chart of a total: in cores or bytes if the nodes' sizes give those, else in percent.
 
     `week` is from the query for the whole cluster, which also knows of the nodes that were removed.
     """
-    window = world.find_week(HOUR_S)
+    window = page_data.find_week(HOUR_S)
     title = tr(resource.title)
-    by_time = add_up_week(world.facts, resource.name) if now else {}
+    by_time = add_up_week(page_data.facts, resource.name) if now else {}
     peaks = None
-    if now and by_time and not (week and _has_removed_nodes(world)):
+    if now and by_time and not (week and _has_removed_nodes(page_data)):
         amounts = [Point(at, then.share * then.size) for at, then in by_time.items() if not then.left_out]
-        peaks = _read_peaks(world, resource)
+        peaks = _read_peaks(page_data, resource)
         if len(amounts) >= _MOSTLY * len(by_time):
             marks = _list_marks(total, now.size)
             return draw_chart(title, amounts, resource.unit, window, top=now.size, marks=marks, peaks=peaks)
@@ -89,50 +91,50 @@ def _draw_week(world: World, resource: Resource, total: Total, week: Sequence[Po
     return draw_chart(title, week, "ratio", window, top=1, marks=_list_marks(total, 1), peaks=peaks)
 
 
-def _read_peaks(world: World, resource: Resource) -> Peaks | None:
+def _read_peaks(page_data: PageData, resource: Resource) -> Peaks | None:
     if resource is DISK:
         return None
     query, minutes = ("node.cpu_peak", 15) if resource is CPU else ("node.memory_average", 5)
-    result = answer_beside(world.facts, world.site.catalogue, query, f"node.{resource.name}")
-    points = add_up_peaks(world.facts, resource.name, result)
+    result = answer_beside(page_data.facts, page_data.site.catalogue, query, f"node.{resource.name}")
+    points = add_up_peaks(page_data.facts, resource.name, result)
     return Peaks(points, average_minutes=minutes) if points else None
 
 
-def _list_marks(total: Total, whole: float) -> list[Mark]:
+def _list_marks(total: Total, whole: float) -> list[LevelLine]:
     if not total.bar.requested:
         return []
-    return [Mark("requested", total.bar.mark * whole, tr("Requested {amount}", amount=total.bar.requested))]
+    return [LevelLine("requested", total.bar.mark * whole, tr("Requested {amount}", amount=total.bar.requested))]
 
 
-def _has_removed_nodes(world: World) -> bool:
-    count = attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.removed_nodes"]))
+def _has_removed_nodes(page_data: PageData) -> bool:
+    count = attempt(lambda: latest(page_data.facts, page_data.site.catalogue.by_id["cluster.removed_nodes"]))
     return not isinstance(count, Missing) and count > 0
 
 
-def _find_disk_size(world: World, of_nodes: NodeTotal | None) -> float | Missing:
+def _find_disk_size(page_data: PageData, of_nodes: NodeTotal | None) -> float | Missing:
     """Return what the share of disks is of. An owner's query for that share needs their query for the size."""
-    replaced = {query.id for query in world.site.catalogue.own_queries}
+    replaced = {query.id for query in page_data.site.catalogue.own_queries}
     if "cluster.disk_size" not in replaced and "cluster.disk" in replaced:
         return NO_SERIES
     if "cluster.disk_size" not in replaced and of_nodes:
         return of_nodes.size
-    return attempt(lambda: latest(world.facts, world.site.catalogue.by_id["cluster.disk_size"]))
+    return attempt(lambda: latest(page_data.facts, page_data.site.catalogue.by_id["cluster.disk_size"]))
 
 
 def _with_disk_size(total: Total, share: float, size: float | Missing) -> Total:
     """Return the total in bytes. Only Prometheus knows all disks of a node, and older snapshots lack their size."""
     if isinstance(size, Missing):
         return total
-    return total._replace(bar=Bar(DISK.format(share * size), share), size=DISK.format(size))
+    return total._replace(bar=ValueBar(DISK.format(share * size), share), size=DISK.format(size))
 
 
-def _read_week(world: World, resource: Resource) -> tuple[Point, ...]:
+def _read_week(page_data: PageData, resource: Resource) -> tuple[Point, ...]:
     """Return the used share in each hour; nothing unless the series reaches the present."""
-    result = answer(world.facts, world.site.catalogue.by_id[f"cluster.{resource.name}"])
+    result = answer(page_data.facts, page_data.site.catalogue.by_id[f"cluster.{resource.name}"])
     if isinstance(result, Missing) or not result.known:
         return ()
     points = result.known[0].points
-    return points if is_current(world.facts, points, result.step_s) else ()
+    return points if is_current(page_data.facts, points, result.step_s) else ()
 
 
 def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
@@ -145,10 +147,10 @@ def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
     text = resource.format(amount, is_partial=is_partial)
     size = _add_sizes(load, resource, amounts)
     if not size:
-        return Total(Bar(text), coverage=_describe_coverage(load, amounts))
+        return Total(ValueBar(text), coverage=_describe_coverage(load, amounts))
     total = _describe(load, resource, amount / size, amounts)
     is_all_requests = load.source == "requests" and not is_partial
-    bar = Bar(text, amount / size) if load.source == "requests" else total.bar._replace(text=text)
+    bar = ValueBar(text, amount / size) if load.source == "requests" else total.bar._replace(text=text)
     if is_all_requests:
         bar = load.describe_requested(resource, amount, size)
     return total._replace(bar=bar, amount=amount, is_requested=load.source == "requests")
@@ -165,8 +167,8 @@ def _describe(load: NodeLoad, resource: Resource, share: float, names: Collectio
     coverage = _describe_coverage(load, names)
     size = _add_sizes(load, resource, names)
     if not size:
-        return Total(Bar(format_share(share, "Prometheus"), share), coverage=coverage)
-    bar = Bar(resource.format(share * size), share)
+        return Total(ValueBar(format_share(share, "Prometheus"), share), coverage=coverage)
+    bar = ValueBar(resource.format(share * size), share)
     if not load.lacks_pods:
         amount = exact_sum(resource.add_requests(load.pods[name]) for name in names)
         requested = load.describe_requested(resource, amount, size)

@@ -11,7 +11,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABILITY, relative
-from kubefolio.rendering.pages.base import Page, World
+from kubefolio.rendering.pages.base import Page, PageData
 from kubefolio.rendering.pages.metrics.amounts import CPU, LEAST_SHARE, MEMORY, Resource, Source, format_share
 from kubefolio.rendering.pages.metrics.breakdown import Breakdown
 from kubefolio.rendering.pages.metrics.fit import FitRow, explain_unjudged, list_misfits
@@ -66,52 +66,52 @@ class _MetricsView:
     reliability_link: str
 
 
-def build_pages(world: World) -> tuple[Page, ...]:
+def build_pages(page_data: PageData) -> tuple[Page, ...]:
     """Return the Metrics page."""
-    facts = world.facts
-    places = world.site.places
-    load = NodeLoad(world)
-    source, totals = add_up(world, load)
-    volumes, compared_volumes = rank_volumes(world)
-    misfits, more_misfits = list_misfits(world)
+    facts = page_data.facts
+    places = page_data.site.places
+    load = NodeLoad(page_data)
+    source, totals = add_up(page_data, load)
+    volumes, compared_volumes = rank_volumes(page_data)
+    misfits, more_misfits = list_misfits(page_data)
     has_prometheus = facts.queries.was_asked
     lacks_workloads = any(result.id == "workload.memory" and result.series == () for result in seen(facts.queries))
-    ranking = rank_applications(world)
+    ranking = rank_applications(page_data)
     lacks_workloads = lacks_workloads and "Prometheus" not in ranking.sources
-    has_full_ranking = (ranking.sources or world.lists_requests) and places.has(APPLICATIONS)
+    has_full_ranking = (ranking.sources or page_data.lists_requests) and places.has(APPLICATIONS)
     view = _MetricsView(
         headline="" if source == "requests" and load.lacks_pods else _write_headline(source, totals),
         checked_at=min(observation_times(facts, _NEEDS), default=None),
         source=source,
-        no_charts=_explain_no_charts(world) if has_prometheus and source != "Prometheus" else None,
-        has_cluster=world.has_cluster,
+        no_charts=_explain_no_charts(page_data) if has_prometheus and source != "Prometheus" else None,
+        has_cluster=page_data.has_cluster,
         no_pods=facts.pods.gap(),
         totals=totals if any(totals.values()) else {},
-        long_view=draw_long_view(world, totals),
+        long_view=draw_long_view(page_data, totals),
         virtual_nodes=sum(node.is_virtual for node in load.nodes.values()),
         ranking=ranking,
-        breakdown=Breakdown(world, ranking, totals),
-        is_usage_by_pod=world.pod_meter is not None,
-        lacks_workloads=lacks_workloads and world.site.is_private,
-        has_hidden=bool(world.hidden),
+        breakdown=Breakdown(page_data, ranking, totals),
+        is_usage_by_pod=page_data.pod_meter is not None,
+        lacks_workloads=lacks_workloads and page_data.site.is_private,
+        has_hidden=bool(page_data.hidden),
         node_source=load.source,
         node_resources=list(load.shares),
         nodes=load.list_rows() if any(load.shares.values()) else [],
-        node_history=build_node_history(world),
+        node_history=build_node_history(page_data),
         volumes=volumes,
         compared_volumes=compared_volumes,
         all_volumes=len(seen(facts.volume_claims)),
         misfits=misfits,
         more_misfits=more_misfits,
-        why_unjudged=explain_unjudged(world),
-        audit_label=world.site.gaps_label,
-        traffic=describe_traffic(world),
-        charts=tuple(list_charts(world)),
+        why_unjudged=explain_unjudged(page_data),
+        audit_label=page_data.site.gaps_label,
+        traffic=describe_traffic(page_data),
+        charts=tuple(list_charts(page_data)),
         inventory_link=relative(METRICS, APPLICATIONS) if has_full_ranking else "",
         reliability_link=relative(METRICS, RELIABILITY) if has_prometheus and places.has(RELIABILITY) else "",
     )
     description = tr("CPU, memory and disk usage against capacity: top applications, nodes, volumes and traffic.")
-    hide = () if world.has_cluster or has_prometheus else ("menu",)
+    hide = () if page_data.has_cluster or has_prometheus else ("menu",)
     keywords = (tr("CPU"), tr("Memory"), tr("CPU requested"), tr("Memory requested"))
     return (Page(METRICS, "metrics/page.md.j2", tr("Metrics"), description, view, _NEEDS, hide, keywords=keywords),)
 
@@ -138,8 +138,8 @@ def _format_whole_share(share: float) -> str:
     return format_share(share, "Prometheus") if share < LEAST_SHARE else format_value(share, "ratio")
 
 
-def _explain_no_charts(world: World) -> Missing | None:
+def _explain_no_charts(page_data: PageData) -> Missing | None:
     """Return why Prometheus gives no totals; None if that's only for the owner."""
-    usage = world.measured["memory.usage"].value
+    usage = page_data.measured["memory.usage"].value
     reason = usage if isinstance(usage, Missing) else Missing("Prometheus has no recent value", "not-reported")
-    return reason if world.site.is_private or hide_reason(reason) == reason else None
+    return reason if page_data.site.is_private or hide_reason(reason) == reason else None

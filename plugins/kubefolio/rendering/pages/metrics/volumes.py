@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from kubefolio.model.data.storage import Stored
 from kubefolio.model.usage.growth import Growth, find_growth
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.metrics.amounts import Bar, format_share
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.metrics.amounts import ValueBar, format_share
 from kubefolio.rendering.pages.metrics.rankings import link_application, list_measured_volumes
 from kubefolio.rendering.pages.parts import Link, format_size
 from kubefolio.support.language import tr, trn
@@ -25,7 +25,7 @@ class VolumeRow(NamedTuple):
 
     application: Link
     name: str
-    bar: Bar
+    bar: ValueBar
     size: str
     is_shared: bool
     other_claims: int = 0
@@ -42,23 +42,25 @@ class _Trend(NamedTuple):
 _NO_TREND = _Trend("")
 
 
-def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
+def rank_volumes(page_data: PageData) -> tuple[list[VolumeRow], int]:
     """Return the fullest file systems of applications' volumes, and how many volumes were compared."""
-    owners = {volume: owner for owner in world.application_pages for volume in list_measured_volumes(world, owner)}
+    owners = {
+        volume: owner for owner in page_data.application_pages for volume in list_measured_volumes(page_data, owner)
+    }
     by_file_system = defaultdict[tuple[str, ...], list[Stored]](list)
     for volume in sorted(owners, key=lambda volume: -volume.fullness):
         by_file_system[volume.shared_file_system or (volume.claim.namespace, volume.claim.name)].append(volume)
     groups = list(by_file_system.values())
-    trends = {group[0]: _find_trend(world, group[0]) for group in groups} if world.site.shows_gaps else {}
+    trends = {group[0]: _find_trend(page_data, group[0]) for group in groups} if page_data.site.shows_gaps else {}
     filling = [group for group in groups[_MOST:] if trends.get(group[0], _NO_TREND).days_left]
     filling.sort(key=lambda group: trends[group[0]].days_left)
     rows = []
     for volume, *others in (*groups[:_MOST], *filling[:_MOST]):
         trend = trends.get(volume, _NO_TREND)
         row = VolumeRow(
-            application=link_application(world, owners[volume]),
+            application=link_application(page_data, owners[volume]),
             name=volume.claim.name,
-            bar=Bar(format_share(volume.fullness, "Prometheus"), volume.fullness),
+            bar=ValueBar(format_share(volume.fullness, "Prometheus"), volume.fullness),
             size=format_size(volume.measured_size),
             is_shared=volume.own_bytes is None,
             other_claims=len(others),
@@ -69,8 +71,8 @@ def rank_volumes(world: World) -> tuple[list[VolumeRow], int]:
     return rows, len(owners)
 
 
-def _find_trend(world: World, volume: Stored) -> _Trend:
-    week = world.volume_weeks.get((volume.claim.namespace, volume.claim.name))
+def _find_trend(page_data: PageData, volume: Stored) -> _Trend:
+    week = page_data.volume_weeks.get((volume.claim.namespace, volume.claim.name))
     growth = find_growth(week.points, volume.measured_size - (volume.used or 0)) if week else None
     if week is None or growth is None:
         return _NO_TREND

@@ -13,7 +13,7 @@ from kubefolio.measures.promql import answer
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.chart import draw_chart, format_amount
 from kubefolio.rendering.components.diagnosis import hide_reason
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.support.frozen import frozen
 
 
@@ -35,18 +35,18 @@ class OwnChart:
     lines: list[ChartLine] | Missing
 
 
-def list_charts(world: World) -> Iterator[OwnChart]:
+def list_charts(page_data: PageData) -> Iterator[OwnChart]:
     """Yield each chart with its lines, or why it has none."""
 
     def tell(missing: Missing) -> Missing:
-        return missing if world.site.is_private else hide_reason(missing)
+        return missing if page_data.site.is_private else hide_reason(missing)
 
-    for chart in world.site.catalogue.charts:
-        result = answer(world.facts, chart.query)
+    for chart in page_data.site.catalogue.charts:
+        result = answer(page_data.facts, chart.query)
         if isinstance(result, Missing):
             yield OwnChart(chart.title, chart.definition, tell(result))
             continue
-        window = world.find_week(result.step_s, timedelta(seconds=result.window_s))
+        window = page_data.find_week(result.step_s, timedelta(seconds=result.window_s))
         lines = []
         for series in result.known:
             if series.points and not is_hidden(*(value for _label, value in series.labels)):

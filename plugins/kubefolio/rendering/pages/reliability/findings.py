@@ -15,8 +15,8 @@ from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.model.usage.nodes import index_by_node
 from kubefolio.rendering.components.encode import fill, sentence
 from kubefolio.rendering.components.links import RELIABILITY, relative
-from kubefolio.rendering.pages.base import World
-from kubefolio.rendering.pages.parts import Note
+from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.parts import HeadedNote
 from kubefolio.rendering.pages.reliability.machines import read_node_usage
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.language import format_percent, tr
@@ -29,19 +29,19 @@ FEW = 10
 _STEPS_PER_DAY = 6
 
 
-def list_findings(world: World) -> tuple[Note, ...]:
+def list_findings(page_data: PageData) -> tuple[HeadedNote, ...]:
     """Return the warnings, the worst first."""
-    return (*_find_full_nodes(world), *_find_overcommitted_disks(world), *_find_restarts(world))[:MOST]
+    return (*_find_full_nodes(page_data), *_find_overcommitted_disks(page_data), *_find_restarts(page_data))[:MOST]
 
 
-def _find_full_nodes(world: World) -> Iterator[Note]:
+def _find_full_nodes(page_data: PageData) -> Iterator[HeadedNote]:
     """Yield a warning if the workers' peak memory wouldn't fit without the largest worker."""
-    usage = read_node_usage(world, "node.memory")
-    averages = answer_beside(world.facts, world.site.catalogue, "node.memory_average", "node.memory")
-    busiest = index_by_node(world.facts, averages)
+    usage = read_node_usage(page_data, "node.memory")
+    averages = answer_beside(page_data.facts, page_data.site.catalogue, "node.memory_average", "node.memory")
+    busiest = index_by_node(page_data.facts, averages)
     sizes = []
     used_bytes = defaultdict(list)
-    for node in filter(_takes_pods, seen(world.facts.nodes)):
+    for node in filter(_takes_pods, seen(page_data.facts.nodes)):
         size = node.capacity.memory_bytes
         if isinstance(size, Missing) or node.name not in usage:
             return
@@ -56,7 +56,7 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
     left = sum(sizes) - max(sizes)
     if needed > left:
         share = format_percent(needed / left, 0)
-        yield Note(
+        yield HeadedNote(
             tr("The workers can't replace one another"),
             sentence(
                 "At their peak, they need {share} of the memory that is left when one of them stops. "
@@ -64,8 +64,8 @@ def _find_full_nodes(world: World) -> Iterator[Note]:
                 share=share,
             ),
         )
-    elif any(result.id == averages.id and _has_failed(result) for result in seen(world.facts.queries)):
-        yield Note(
+    elif any(result.id == averages.id and _has_failed(result) for result in seen(page_data.facts.queries)):
+        yield HeadedNote(
             tr("The workers' peak wasn't measured"),
             tr("Prometheus gave no complete answer, so it isn't known whether they can replace one another."),
         )
@@ -80,16 +80,16 @@ def _takes_pods(node: Node) -> bool:
     return is_open and not any(taint.effect == "NoSchedule" for taint in node.taints)
 
 
-def _find_overcommitted_disks(world: World) -> Iterator[Note]:
+def _find_overcommitted_disks(page_data: PageData) -> Iterator[HeadedNote]:
     """Yield a warning if much more storage is scheduled than is written."""
-    nodes = world.storage.disks
+    nodes = page_data.storage.disks
     if not nodes:
         return
     worst = max(nodes, key=lambda node: node.scheduled_bytes / node.capacity_bytes)
     promised = worst.scheduled_bytes / worst.capacity_bytes
     used = 1 - worst.available_bytes / worst.capacity_bytes
     if promised >= NEARLY_ALL and promised > used:
-        yield Note(
+        yield HeadedNote(
             tr("The disks are fuller than they look"),
             sentence(
                 "{promised} is allocated to volumes, much of it not written yet: {part} of {whole} on {node}.",
@@ -101,10 +101,10 @@ def _find_overcommitted_disks(world: World) -> Iterator[Note]:
         )
 
 
-def _find_restarts(world: World) -> Iterator[Note]:
+def _find_restarts(page_data: PageData) -> Iterator[HeadedNote]:
     """Yield a warning if one application has nearly all restarts of a day."""
     counts = {}
-    for application, (_cpu, _memory, restarts) in world.usage.items():
+    for application, (_cpu, _memory, restarts) in page_data.usage.items():
         if not isinstance(restarts.points, Missing):
             counts[application] = exact_sum(point.value for point in restarts.points[-_STEPS_PER_DAY:])
     total = exact_sum(counts.values())
@@ -113,8 +113,8 @@ def _find_restarts(world: World) -> Iterator[Note]:
     worst = max(counts, key=lambda application: counts[application])
     most = counts[worst]
     if most / total >= NEARLY_ALL:
-        link = fill('<a href="{}">{}</a>', relative(RELIABILITY, world.application_pages[worst]), worst.short_name)
-        yield Note(
+        link = fill('<a href="{}">{}</a>', relative(RELIABILITY, page_data.application_pages[worst]), worst.short_name)
+        yield HeadedNote(
             tr("One application keeps restarting"),
             sentence("Most restarts in the last 24 hours were {name}.", name=link),
         )

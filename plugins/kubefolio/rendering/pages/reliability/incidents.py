@@ -10,7 +10,7 @@ from datetime import datetime
 from kubefolio.measures.availability import Objective, Outage
 from kubefolio.measures.base import describe_minutes
 from kubefolio.rendering.components.links import RELIABILITY, relative
-from kubefolio.rendering.pages.base import World
+from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.frozen import frozen
@@ -55,9 +55,9 @@ class _Incident:
         return outage.is_measured == self.is_measured and outage.start <= self.end
 
 
-def list_incident_rows(world: World, outages: Mapping[Objective, Sequence[Outage]]) -> list[IncidentRow]:
+def list_incident_rows(page_data: PageData, outages: Mapping[Objective, Sequence[Outage]]) -> list[IncidentRow]:
     """Return the incidents, the latest first."""
-    accounts = {day: Link(title, relative(RELIABILITY, address)) for day, title, address in world.site.incidents}
+    accounts = {day: Link(title, relative(RELIABILITY, address)) for day, title, address in page_data.site.incidents}
     rows = []
     for incident in reversed(_merge_outages(outages)):
         start = incident.start

@@ -19,7 +19,7 @@ from kubefolio.integrations.other_backups import JOB_NAME
 from kubefolio.integrations.shared.destinations import add_logins, read_store
 from kubefolio.integrations.shared.evidence import Manifest
 from kubefolio.sources.gitops.describe.guesses import app_template
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.files.budget import spend_on_text, spend_on_values
 from kubefolio.sources.gitops.files.repository import Obj
 from kubefolio.sources.gitops.render.operated import find_operator
@@ -85,7 +85,7 @@ class _Job(NamedTuple):
     """The job's name as written in Git, in which words like `backup` or `restore` are looked for."""
 
 
-def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
+def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: ReleaseName) -> Iterator[DeclaredBackup]:
     """Yield the backups that scheduled jobs make, going by commands like `pg_dump` and the scripts that jobs run.
 
     If the application has no long-running workload, the backup is marked as being of another application's data.
@@ -119,7 +119,7 @@ def list_job_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place
                 yield declare(program)
 
 
-def _read_store(job: _Job, place: Place) -> Store | None:
+def _read_store(job: _Job, place: ReleaseName) -> Store | None:
     """Return the repository that a job's variables name, with the Secrets that the job takes."""
     variables: Body = {}
     secrets: list[str] = []
@@ -165,7 +165,7 @@ def _select_claims(backup: DeclaredBackup, rule: Manifest) -> Iterator[DeclaredB
             )
 
 
-def list_sidecar_backups(objects: Sequence[Obj], values: Sequence[Any], place: Place) -> Iterator[DeclaredBackup]:
+def list_sidecar_backups(objects: Sequence[Obj], values: Sequence[Any], place: ReleaseName) -> Iterator[DeclaredBackup]:
     """Yield the backups that sidecars make, such as a Litestream container beside the application's container."""
     pods = [(obj.kind, obj.name, mappings(dotted(obj.spec, "template.spec.containers"))) for obj in objects]
     for chart_values in values:
@@ -208,7 +208,7 @@ def _runs_program(values: Body) -> bool:
     return not controllers or any(controller.get("type") not in ("cronjob", "job") for controller in controllers)
 
 
-def _list_jobs(objects: Sequence[Obj], place: Place) -> Iterator[_Job]:
+def _list_jobs(objects: Sequence[Obj], place: ReleaseName) -> Iterator[_Job]:
     templates = {obj.name: obj.spec for obj in objects if obj.kind == "WorkflowTemplate"}
     for obj in objects:
         if obj.kind in ("CronJob", "CronWorkflow") and obj.spec.get("suspend") is not True:
@@ -218,7 +218,7 @@ def _list_jobs(objects: Sequence[Obj], place: Place) -> Iterator[_Job]:
             yield _Job(obj.kind, obj.name, place.of(obj).namespace, sections, list(_list_mounts(sections)), obj.name)
 
 
-def _list_chart_jobs(values: Sequence[Any], place: Place) -> Iterator[_Job]:
+def _list_chart_jobs(values: Sequence[Any], place: ReleaseName) -> Iterator[_Job]:
     """Yield the CronJobs of charts like app-template."""
     for chart_values in values:
         for key, controller in mapping(chart_values.get("controllers")).items():

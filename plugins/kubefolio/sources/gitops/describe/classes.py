@@ -14,9 +14,9 @@ from kubefolio.facts.software import find_known
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.integrations.shared.charts import DEFAULT_CLASS, Release, declare_class
 from kubefolio.integrations.shared.proxies import SOFTWARE_BY_WORD
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.files.documents import is_object
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _DEFAULT_MARKS = ("ingressclass.kubernetes.io/is-default-class", "storageclass.kubernetes.io/is-default-class")
@@ -29,7 +29,7 @@ _DEFAULT_UNLESS = {"longhorn": "persistence.defaultClass"}
 """A storage driver's ID in the catalogue → the value that keeps its class from being the default."""
 
 
-def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+def list_with_embedded(build: RenderedFolder, place: ReleaseName) -> Iterator[tuple[Obj, str]]:
     """Yield (object, namespace) for each manifest, and each one embedded in the values of an unrendered chart."""
     for obj in build.objects:
         yield obj, place.of(obj).namespace
@@ -39,7 +39,7 @@ def list_with_embedded(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
             yield extra, extra.namespace or place.of_chart(chart).namespace
 
 
-def list_classes(build: Build, place: Place) -> Iterator[DeclaredClass]:
+def list_classes(build: RenderedFolder, place: ReleaseName) -> Iterator[DeclaredClass]:
     """Yield the ingress, Gateway and storage classes and the Gateways that manifests or unrendered charts declare."""
     for obj, namespace in list_with_embedded(build, place):
         yield from _read_object(obj, namespace)

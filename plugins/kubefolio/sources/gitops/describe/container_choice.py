@@ -15,14 +15,14 @@ from kubefolio.facts.kinship import (
     list_prefixes,
 )
 from kubefolio.facts.software import find_known
-from kubefolio.sources.gitops.render.containers import Container
+from kubefolio.sources.gitops.render.containers import DeclaredContainer
 
 MAIN_CONTAINERS = ("app", "main")
 _CHORE = re.compile(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")
 _CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 
 
-def choose_images(containers: list[Container], names: Sequence[str]) -> set[str]:
+def choose_images(containers: list[DeclaredContainer], names: Sequence[str]) -> set[str]:
     """Return an application's main images. `names` has the application's name first, then its charts' names."""
     chosen = _narrow(_without_vpn(containers, names[0]), names)
     return {container.image for container in chosen if not _is_client(container, names[0])}
@@ -44,7 +44,7 @@ def is_similar_image(image: str, names: Sequence[str]) -> bool:
     return any(is_similar_name(parse_image(image).name, name) for name in names)
 
 
-def is_named_exactly(container: Container, names: Sequence[str]) -> bool:
+def is_named_exactly(container: DeclaredContainer, names: Sequence[str]) -> bool:
     """Return whether a container's workload or image has one of the names."""
     return is_among(container.workload, names) or is_own_image(container.image, names)
 
@@ -55,18 +55,18 @@ def list_upstream_images(name: str) -> tuple[str, ...]:
     return software.images if software else ()
 
 
-def _without_vpn(containers: list[Container], name: str) -> list[Container]:
+def _without_vpn(containers: list[DeclaredContainer], name: str) -> list[DeclaredContainer]:
     """Drop a VPN sidecar like Gluetun if the application is named after another container, as `qbittorrent-vpn` is."""
     others = [container for container in containers if _name_product(container) not in VPN_SIDECARS]
     is_sidecar = any(_name_product(container) in name.split("-") for container in others)
     return others if is_sidecar else containers
 
 
-def _name_product(container: Container) -> str:
+def _name_product(container: DeclaredContainer) -> str:
     return parse_image(container.image).name.partition("-")[0]
 
 
-def _is_client(container: Container, name: str) -> bool:
+def _is_client(container: DeclaredContainer, name: str) -> bool:
     """Return whether a job only uses a product's image for chores, like the `vault` image in `vault-backup`."""
     image = parse_image(container.image).name
     is_for_chores = image in _CHORE_TOOLS or _CHORE.search(image)
@@ -76,7 +76,7 @@ def _is_client(container: Container, name: str) -> bool:
     return bool(is_chore and is_other and not is_for_chores)
 
 
-def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container]:
+def _narrow(containers: list[DeclaredContainer], names: Sequence[str]) -> list[DeclaredContainer]:
     """Return the containers most likely to be the application: by image name, else by workload and container name."""
     for name in names:
         if same := [container for container in containers if is_same_name(parse_image(container.image).name, name)]:
@@ -91,7 +91,7 @@ def _narrow(containers: list[Container], names: Sequence[str]) -> list[Container
     return _without_additions([container for container in preferred if container.image])
 
 
-def _without_companions(containers: list[Container], names: Sequence[str]) -> list[Container]:
+def _without_companions(containers: list[DeclaredContainer], names: Sequence[str]) -> list[DeclaredContainer]:
     """Drop helpers such as databases and exporters. If all are helpers, keep those that may be the application."""
     if own := [container for container in containers if not is_companion(parse_image(container.image).name, *names)]:
         return own
@@ -104,14 +104,14 @@ def _without_companions(containers: list[Container], names: Sequence[str]) -> li
     return [container for container in containers if is_store(parse_image(container.image).name)]
 
 
-def _without_additions(containers: list[Container]) -> list[Container]:
+def _without_additions(containers: list[DeclaredContainer]) -> list[DeclaredContainer]:
     """Drop containers whose image extends another image's name, like `headscale-ui` beside `headscale`."""
     programs = {parse_image(container.image).name for container in containers} - RUNTIMES
     additions = {program for program in programs if programs.intersection(list_prefixes(program)[1:])}
     return [container for container in containers if parse_image(container.image).name not in additions]
 
 
-def _prefer_main_place(containers: list[Container], names: Sequence[str]) -> list[Container]:
+def _prefer_main_place(containers: list[DeclaredContainer], names: Sequence[str]) -> list[DeclaredContainer]:
     main_names = (*names, *MAIN_CONTAINERS)
     containers = [container for container in containers if is_among(container.workload, main_names)] or containers
     containers = [container for container in containers if is_among(container.name, main_names)] or containers
@@ -119,6 +119,6 @@ def _prefer_main_place(containers: list[Container], names: Sequence[str]) -> lis
     return [container for container in containers if container.workload not in led or _names_its_workload(container)]
 
 
-def _names_its_workload(container: Container) -> bool:
+def _names_its_workload(container: DeclaredContainer) -> bool:
     """Return whether a container's name ends its workload's, like `server` in `shop-server`, as a main one's does."""
     return bool(container.name) and f"-{container.workload}".endswith(f"-{container.name}")

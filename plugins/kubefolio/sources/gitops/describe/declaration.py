@@ -46,10 +46,10 @@ from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import is_object
-from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Build, Obj
+from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Obj, RenderedFolder
 from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import chart_name, sources_of
-from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, Delivery, Node, name_destination
+from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, DeliveryNode, DeliveryTree, name_destination
 from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
 from kubefolio.sources.gitops.render.operated import expand_database_charts, name_written_image
 from kubefolio.sources.gitops.render.remote_bases import list_remote_software, with_remote_sources
@@ -61,7 +61,7 @@ _KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notificati
 """Flux's API groups whose objects often live in `flux-system`, and so don't tell an application's namespace."""
 
 
-def find_home(build: Build, destination: str) -> str:
+def find_home(build: RenderedFolder, destination: str) -> str:
     """Return the namespace that an application really uses, if its manifests override `destination`; else ""."""
     namespaces = _count_namespaces(build, destination)
     if not namespaces:  # no object names one, so go by the Namespaces that it creates
@@ -74,7 +74,7 @@ def find_home(build: Build, destination: str) -> str:
     return "" if is_ambiguous else namespaces.most_common(1)[0][0]
 
 
-def _count_namespaces(build: Build, destination: str) -> Counter[str]:
+def _count_namespaces(build: RenderedFolder, destination: str) -> Counter[str]:
     """Count an application's objects by namespace; only its unrendered charts, if it has no other workloads."""
     has_workloads = any(obj.kind in WORKLOADS for obj in build.objects)
     of_releases = Counter(filter(None, (chart.namespace or destination for chart in build.unrendered if chart.release)))
@@ -86,14 +86,14 @@ def _count_namespaces(build: Build, destination: str) -> Counter[str]:
     return Counter(filter(None, (*of_manifests, *build.places, *of_charts)))
 
 
-def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
+def declared(node: DeliveryNode, delivery: DeliveryTree) -> DeclaredApplication:
     """Return the application that a rendered Application, Kustomization or HelmRelease declares."""
     obj = node.obj
     specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
     application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)
     # The file of an ApplicationSet is all its children's, so no one's own.
     own_file = set() if node.parent.startswith("ApplicationSet/") and obj.file in delivery.shared_files else {obj.file}
-    home = network.Place(obj.name, application.runs_in or application.namespace)
+    home = network.ReleaseName(obj.name, application.runs_in or application.namespace)
     referenced = take_assured(list_referenced(uses, delivery.list_visible(node.unit or obj)))
     copied = take_assured(list_copied(node.build, home, delivery.deployed))
     start_secrets = (
@@ -102,7 +102,7 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
         *list_repository_secrets(node.build, home),
     )
     groups = delivery.repo.named_groups
-    place = network.Place(obj.name, application.namespace)
+    place = network.ReleaseName(obj.name, application.namespace)
     custom = tuple(list_custom(obj, node.build, place, groups)) if groups else ()
     return msgspec.structs.replace(
         application,
@@ -115,13 +115,15 @@ def declared(node: Node, delivery: Delivery) -> DeclaredApplication:
     )
 
 
-def _was_read_whole(node: Node, delivery: Delivery) -> bool:
+def _was_read_whole(node: DeliveryNode, delivery: DeliveryTree) -> bool:
     """Return whether a unit has no objects but those that were found. A plugin may print any."""
     has_plugin = any("plugin" in source for source in sources_of(node.obj))
     return not (has_plugin or has_unread_files(delivery.repo, node.build.paths))
 
 
-def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[DeclaredApplication, list[SettingsUse]]:
+def _declare(
+    obj: Obj, build: RenderedFolder, specific: dict[str, Plain]
+) -> tuple[DeclaredApplication, list[SettingsUse]]:
     """Return the application that `obj` deploys as `build`, and its uses of ConfigMaps and Secrets.
 
     `specific` has the fields that Argo CD and Flux spell differently. The result is cached by the arguments.
@@ -130,7 +132,9 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
     is_rendered = not (build.unrendered or build.unknown)
     written_images = of_objects(build.objects)
     has_unrendered_chart = any(chart.release for chart in build.unrendered)
-    place = network.Place(flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"])
+    place = network.ReleaseName(
+        flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"]
+    )
     details = read_rendered(build, place)
 
     # From here on, the build also has objects that are guessed from the values of database charts.
@@ -198,7 +202,7 @@ def _declare(obj: Obj, build: Build, specific: dict[str, Plain]) -> tuple[Declar
 
 
 def _guess_from_values(
-    obj: Obj, build: Build, place: network.Place, written_claims: tuple[VolumeClaim, ...]
+    obj: Obj, build: RenderedFolder, place: network.ReleaseName, written_claims: tuple[VolumeClaim, ...]
 ) -> tuple[tuple[Route, ...], tuple[VolumeClaim, ...]]:
     """Return the routes and the further PVCs that the values of unrendered charts ask for."""
     routes: list[Route] = []
@@ -218,7 +222,7 @@ def _guess_from_values(
     return tuple(routes), tuple(claims)
 
 
-def _name_mounted_claims(build: Build, place: network.Place) -> set[str]:
+def _name_mounted_claims(build: RenderedFolder, place: network.ReleaseName) -> set[str]:
     """Return the PVCs that an application mounts by name, or that its objects create, as a StatefulSet does."""
     names = volumes.list_mounts((obj for obj in build.objects if not obj.is_delivery), build.unrendered)
     creators = (obj for obj in build.objects if obj.kind != "PersistentVolumeClaim")
@@ -239,7 +243,7 @@ def _is_automated(obj: Obj) -> bool:
     return isinstance(automated, dict) and automated.get("enabled") is not False
 
 
-def argocd_fields(node: Node, delivery: Delivery) -> dict[str, Plain]:
+def argocd_fields(node: DeliveryNode, delivery: DeliveryTree) -> dict[str, Plain]:
     sources = [(source, chart_name(source, delivery.own)) for source in sources_of(node.obj)]
     return {
         "engine": "argocd",
@@ -260,7 +264,7 @@ def argocd_fields(node: Node, delivery: Delivery) -> dict[str, Plain]:
     }
 
 
-def flux_fields(obj: Obj, delivery: Delivery) -> dict[str, Plain]:
+def flux_fields(obj: Obj, delivery: DeliveryTree) -> dict[str, Plain]:
     needs = (f"{string(i.get('namespace')) or obj.namespace}/{string(i.get('name'))}" for i in
              mappings(obj.spec.get("dependsOn")))  # fmt: skip
     if obj.kind == "HelmRelease":
@@ -282,7 +286,7 @@ def flux_fields(obj: Obj, delivery: Delivery) -> dict[str, Plain]:
     }
 
 
-def application_set(node: Node, *, deployed: bool = True) -> DeclaredApplicationSet:
+def application_set(node: DeliveryNode, *, deployed: bool = True) -> DeclaredApplicationSet:
     obj = node.obj
     names = tuple(sorted(text(child.name) for child in node.children))
     return DeclaredApplicationSet(

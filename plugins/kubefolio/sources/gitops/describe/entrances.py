@@ -16,7 +16,7 @@ from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel, externa
 from kubefolio.integrations.listeners import MERGED_CLASS
 from kubefolio.integrations.shared.entrances import hop
 from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
-from kubefolio.sources.gitops.describe.network import Place, parse_declared, parse_object
+from kubefolio.sources.gitops.describe.network import ReleaseName, parse_declared, parse_object
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.images import of_objects
@@ -34,7 +34,7 @@ _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "
 
 
 def read_network(
-    objects: Sequence[Obj], values: Sequence[Any], place: Place, unrendered: Sequence[UnrenderedChart] = ()
+    objects: Sequence[Obj], values: Sequence[Any], place: ReleaseName, unrendered: Sequence[UnrenderedChart] = ()
 ) -> DeclaredNetwork:
     """Return the Gateways, Services, tunnels and policies in an application's manifests, Helm values and patches."""
     facts = defaultdict[str, list[Any]](list)
@@ -95,7 +95,7 @@ def _with_usual_prefix(annotations: Body) -> Body:
     return annotations | {external_dns.HOSTNAME: hosts}
 
 
-def _find_forwarders(obj: Obj, place: Place) -> Iterator[DeclaredForwarder]:
+def _find_forwarders(obj: Obj, place: ReleaseName) -> Iterator[DeclaredForwarder]:
     for image in sorted(of_objects([obj])):
         for forwarder in FORWARDERS:
             if forwarder.is_in(image):
@@ -123,7 +123,7 @@ def _is_scaled_to_zero(values: Body) -> bool:
     return all(section.get("replicas", section.get("replicaCount")) in _NONE for section in map(mapping, sections))
 
 
-def _find_traefiks(values: Sequence[Any], place: Place) -> list[DeclaredTraefik]:
+def _find_traefiks(values: Sequence[Any], place: ReleaseName) -> list[DeclaredTraefik]:
     """Return the ingress classes of each Traefik that Helm values configure, directly or as a chart's dependency."""
     traefiks = []
     for chart_values in values:
@@ -147,7 +147,7 @@ def _find_traefik_classes(objects: Sequence[Obj]) -> list[DeclaredTraefik]:
     return [DeclaredTraefik((name, text("traefik"))) for name in names]
 
 
-def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Iterator[Service]:
+def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: ReleaseName) -> Iterator[Service]:
     """Yield the Service that Envoy Gateway makes for a Gateway; with `mergeGateways`, for a whole class."""
     specs = {(obj.kind, obj.name): obj.spec for obj in objects}
     is_class = owner.kind == "GatewayClass"
@@ -172,7 +172,7 @@ def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: Place) -> Ite
         yield replace(service, owner=Owner(text("Gateway"), text(owner.name)))
 
 
-def _find_services(values: Body, place: Place) -> Iterator[Service]:
+def _find_services(values: Body, place: ReleaseName) -> Iterator[Service]:
     """Yield the exposed Services, such as LoadBalancers, that Helm values or a custom resource's spec ask for."""
     if values.get("serviceType") in _OPEN_TYPES:
         values = values | {"service": _merge_flat_options(values)}
@@ -202,14 +202,14 @@ def _merge_flat_options(values: Body) -> Body:
     }
 
 
-def _find_additional_services(section: Body, place: Place) -> Iterator[Service]:
+def _find_additional_services(section: Body, place: ReleaseName) -> Iterator[Service]:
     """Yield the exposed Services in CloudNativePG's `managed.services.additional`."""
     for entry in mappings(section.get("additional")):
         if name := string(dotted(entry, "serviceTemplate.metadata.name")):
             yield from _find_services(entry, place._replace(name=name))
 
 
-def _parse_service(options: Body, place: Place) -> Service | None:
+def _parse_service(options: Body, place: ReleaseName) -> Service | None:
     spec = options | mapping(options.get("spec"))
     annotations = mapping(options.get("annotations") or dotted(options, "metadata.annotations"))
     metadata = {"name": place.name, "annotations": _with_usual_prefix(annotations)}
@@ -220,7 +220,7 @@ def _parse_service(options: Body, place: Place) -> Service | None:
     return service if has_address or spec.get("type") in _OPEN_TYPES else None
 
 
-def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
+def _find_tunnels(data: Body, place: ReleaseName) -> Iterator[TunnelConfiguration]:
     """Yield cloudflared's ingress rules from Helm values or a ConfigMap, also from a config file embedded as text."""
     for section in nested(data):
         files = [value for value in section.values() if isinstance(value, str) and "ingress:" in value]
@@ -229,7 +229,7 @@ def _find_tunnels(data: Body, place: Place) -> Iterator[TunnelConfiguration]:
                 yield TunnelConfiguration(text(place.namespace), text(place.name), rules)
 
 
-def _find_patched_tunnels(bases: Sequence[UnrenderedChart], place: Place) -> Iterator[TunnelConfiguration]:
+def _find_patched_tunnels(bases: Sequence[UnrenderedChart], place: ReleaseName) -> Iterator[TunnelConfiguration]:
     """Yield a tunnel without rules for each unrendered base whose rules are patched: the outcome isn't known."""
     for base in bases:
         if any(_find_tunnels({"patches": list(base.patched)}, place)):

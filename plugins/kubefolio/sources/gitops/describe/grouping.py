@@ -21,11 +21,11 @@ from kubefolio.sources.gitops.describe.members import Members
 from kubefolio.sources.gitops.describe.shared_stores import Services, group_apart
 from kubefolio.sources.gitops.describe.volumes import list_mounts
 from kubefolio.sources.gitops.files.folders import list_parents
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 
 
 @dataclass(eq=False)
-class Group:
+class ObjectGroup:
     """The objects of one application."""
 
     name: str
@@ -63,19 +63,21 @@ class NumberedGroup(NamedTuple):
     bonds: tuple[rules.Bond, ...]
     former_names: set[str]
 
-    def fill(self, build: Build) -> Group:
-        """Return the `Group` with the objects and charts that the indexes point to in this build."""
+    def fill(self, build: RenderedFolder) -> ObjectGroup:
+        """Return the `ObjectGroup` with the objects and charts that the indexes point to in this build."""
         objects = [build.objects[position] for position in self.objects]
         release = None if self.release is None else build.objects[self.release]
         charts = [build.unrendered[position] for position in self.charts]
-        return Group(self.name, self.namespace, self.folder, objects, release, charts, self.bonds, self.former_names)
+        return ObjectGroup(
+            self.name, self.namespace, self.folder, objects, release, charts, self.bonds, self.former_names
+        )
 
 
 Division = tuple[list[NumberedGroup], list[int]]
 """A build's objects divided into applications, and the indexes of the objects that belong to none."""
 
 
-def number_division(groups: Sequence[Group], rest: Sequence[Obj], build: Build) -> Division:
+def number_division(groups: Sequence[ObjectGroup], rest: Sequence[Obj], build: RenderedFolder) -> Division:
     """Return groups and leftover objects in a cacheable form, as indexes into the build's lists."""
     positions = {id(item): at for items in (build.objects, build.unrendered) for at, item in enumerate(items)}
 
@@ -96,12 +98,12 @@ def divide(
     splits: tuple[Split, ...] = (),
     charts: Sequence[UnrenderedChart] = (),
     shared_stores: Services = (),
-) -> tuple[list[Group], list[Obj]]:
+) -> tuple[list[ObjectGroup], list[Obj]]:
     """Return the applications among manifests that are applied by hand, and the objects that belong to none.
 
     An application that has a folder to itself is named after that folder.
     """
-    members = Members(Build(list(objects), unrendered=list(charts)), "")
+    members = Members(RenderedFolder(list(objects), unrendered=list(charts)), "")
     found = group_apart(list(members.by_key.values()), members, shared_stores, name, is_step=True)
     own_folders = _name_own_folders(found, members)
     for position, group in enumerate(found):
@@ -113,7 +115,7 @@ def divide(
 
 def distribute(
     found: Sequence[rules.Group], members: Members, unit: str, splits: tuple[Split, ...]
-) -> tuple[list[Group], list[Obj]]:
+) -> tuple[list[ObjectGroup], list[Obj]]:
     """Return grouped workloads with their other objects, after the splits from `mkdocs.yml`, and the leftovers."""
     own_folders = _name_own_folders(found, members)
     owners = _Owners(members, unit)
@@ -166,16 +168,16 @@ class _Owners:
     """Finds the application that a Service, route, PVC, ConfigMap or other object without pods belongs to."""
 
     def __init__(self, members: Members, unit: str) -> None:
-        self.groups: list[Group] = []
+        self.groups: list[ObjectGroup] = []
         self._members = members
         self._unit = unit
-        self._by_clue: dict[_Clue, set[Group]] = defaultdict(set)
+        self._by_clue: dict[_Clue, set[ObjectGroup]] = defaultdict(set)
 
-    def add(self, found: rules.Group) -> Group:
+    def add(self, found: rules.Group) -> ObjectGroup:
         """Add an application for a group of workloads, and index the names, folders and PVCs that point to it."""
         keys = (found.joins, *found.members) if found.joins else found.members
         folders = [self._members.by_key[key].folder for key in keys]
-        group = Group(found.name, found.namespace, min(folders, key=len), bonds=found.bonds)
+        group = ObjectGroup(found.name, found.namespace, min(folders, key=len), bonds=found.bonds)
         if found.joins:
             group.release = self._members.objects[found.joins][0]
         for key in found.members:
@@ -209,7 +211,7 @@ class _Owners:
             self._by_clue["service", obj.name].add(owner)
         return True
 
-    def _find(self, clues: Iterator[_Clue], namespace: str) -> Group | None:
+    def _find(self, clues: Iterator[_Clue], namespace: str) -> ObjectGroup | None:
         for clue in clues:
             groups = self._by_clue.get(clue, ())
             candidates = [group for group in groups if not namespace or group.namespace in ("", namespace)]
@@ -241,7 +243,7 @@ def _list_config_maps(workloads: Sequence[Obj]) -> set[str]:
     return {string(dotted(section, "configMap.name")) for obj in workloads for section in nested(obj.spec)}
 
 
-def _is_for_other(obj: Obj, database: Group) -> bool:
+def _is_for_other(obj: Obj, database: ObjectGroup) -> bool:
     """Return whether a Job or ExternalSecret beside a database is for another product, like `temporal-schema`."""
     product = obj.name.partition("-")[0]
     is_for_database = product in database.name or is_store(obj.name) or is_companion(obj.name)

@@ -12,10 +12,10 @@ from kubefolio.integrations.shared.mentions import list_url_hosts
 from kubefolio.integrations.shared.routes import name_external_auth
 from kubefolio.integrations.traefik.middlewares import asks_for_oidc
 from kubefolio.sources.gitops.describe.guesses import app_template
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.describe.other_routes import list_tunnel_mentions
 from kubefolio.sources.gitops.files import documents
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.known_charts import find_chart
 from kubefolio.support.go_yaml import Plain
 
@@ -27,7 +27,7 @@ _PROVIDER_KEY = re.compile(r"issuer|provider(url)?|keycloakurl", re.IGNORECASE)
 _AUTH_URL = "nginx.ingress.kubernetes.io/auth-url"
 
 
-def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator[Mention]:
+def list_guards(build: RenderedFolder, routes: Sequence[Route], place: ReleaseName) -> Iterator[Mention]:
     """Yield references to the sign-in services that guard an application's routes, or that its policies name."""
     for obj in build.objects:
         yield from _list_in_object(obj, build, routes, place.of(obj).namespace)
@@ -43,7 +43,7 @@ def list_guards(build: Build, routes: Sequence[Route], place: Place) -> Iterator
                 yield from _read_guard(section.get(_AUTH_URL), place.namespace)
 
 
-def _list_in_object(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
+def _list_in_object(obj: Obj, build: RenderedFolder, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
     if obj.kind == "Ingress":
         yield from _read_guard(obj.annotations.get(_AUTH_URL), namespace)
     elif obj.kind == "HTTPRoute":
@@ -74,7 +74,7 @@ def _list_oidc_providers(middleware: Obj) -> Iterator[Plain]:
                     yield next((url for name, url in mapping(value).items() if name.lower() == "url"), value)
 
 
-def _list_providers(obj: Obj, build: Build, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
+def _list_providers(obj: Obj, build: RenderedFolder, routes: Sequence[Route], namespace: str) -> Iterator[Mention]:
     """Yield the external auth providers that an Istio or kgateway object defines, or that its policy refers to."""
     if obj.kind == "GatewayExtension":
         for mention in _list_backend_guards(obj.spec.get("extAuth"), namespace):
@@ -115,7 +115,7 @@ def _read_guard(url: Plain, namespace: str) -> Iterator[Mention]:
             yield Mention("guard", namespace, host)
 
 
-def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
+def _targets_any(policy: Body, routes: Sequence[Route], build: RenderedFolder) -> bool:
     """Return whether a policy's `targetRefs` name one of these routes."""
     for target in (*mappings(policy.get("targetRefs")), mapping(policy.get("targetRef"))):
         name = string(target.get("name"))
@@ -125,7 +125,7 @@ def _targets_any(policy: Body, routes: Sequence[Route], build: Build) -> bool:
     return False
 
 
-def _may_get_suffix(route: Route, build: Build) -> bool:
+def _may_get_suffix(route: Route, build: RenderedFolder) -> bool:
     """Return whether a route's real name may have an unknown suffix, because a chart or an operator creates it."""
     is_written = any((obj.kind, obj.name) == (route.kind, route.name) for obj in build.objects)
     return not is_written and all(chart.name != app_template.CHART for chart in build.unrendered)

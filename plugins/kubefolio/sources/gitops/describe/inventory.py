@@ -14,12 +14,12 @@ from kubefolio.facts.repository import OTHER_REPOSITORY, Chart, DeclaredApplicat
 from kubefolio.facts.software import find_known
 from kubefolio.facts.values import mapping, string, text
 from kubefolio.sources.gitops.describe.declaration import declared
-from kubefolio.sources.gitops.describe.grouping import Division, Group, distribute, number_division
+from kubefolio.sources.gitops.describe.grouping import Division, ObjectGroup, distribute, number_division
 from kubefolio.sources.gitops.describe.members import Members, is_workload
 from kubefolio.sources.gitops.describe.shared_stores import Services, find_shared_stores, group_apart
 from kubefolio.sources.gitops.describe.unread import is_remote
-from kubefolio.sources.gitops.files.repository import NO_PATH, Build, Obj, UnrenderedChart
-from kubefolio.sources.gitops.follow.delivery import Delivery, Node
+from kubefolio.sources.gitops.files.repository import NO_PATH, Obj, RenderedFolder, UnrenderedChart
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode, DeliveryTree
 from kubefolio.sources.gitops.follow.repeats import without_repeats
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
 from kubefolio.sources.gitops.render.operated import is_lasting_program
@@ -29,7 +29,7 @@ _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
 _DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
 
 
-def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[DeclaredApplication, ...]:
+def list_applications(nodes: Sequence[DeliveryNode], delivery: DeliveryTree) -> tuple[DeclaredApplication, ...]:
     """Return one environment's applications, and the unlisted Argo CD and Flux objects that only deploy others."""
     applications = _divide_all(nodes, delivery, ())
     if shared_stores := find_shared_stores(applications):
@@ -37,8 +37,10 @@ def list_applications(nodes: Sequence[Node], delivery: Delivery) -> tuple[Declar
     return applications
 
 
-def _divide_all(nodes: Sequence[Node], delivery: Delivery, shared_stores: Services) -> tuple[DeclaredApplication, ...]:
-    companions: dict[bytes, Group] = {}
+def _divide_all(
+    nodes: Sequence[DeliveryNode], delivery: DeliveryTree, shared_stores: Services
+) -> tuple[DeclaredApplication, ...]:
+    companions: dict[bytes, ObjectGroup] = {}
     applications: list[DeclaredApplication] = []
     for node in without_repeats(nodes, delivery):
         if node.obj.kind != "ApplicationSet":
@@ -47,13 +49,13 @@ def _divide_all(nodes: Sequence[Node], delivery: Delivery, shared_stores: Servic
 
 
 def _divide(
-    node: Node, companions: dict[bytes, Group], delivery: Delivery, shared_stores: Services
+    node: DeliveryNode, companions: dict[bytes, ObjectGroup], delivery: DeliveryTree, shared_stores: Services
 ) -> Iterator[DeclaredApplication]:
     """Yield an Application, Kustomization or HelmRelease as an application, then the applications split off from it.
 
     Objects that belong with a child release, such as its database, are put into `companions` for that release.
     """
-    from_parent = companions.get(delivery.key_of(node.obj)) or Group("", "", "")
+    from_parent = companions.get(delivery.key_of(node.obj)) or ObjectGroup("", "", "")
     build = dataclasses.replace(node.build, objects=node.build.objects + from_parent.objects)
     whole = _with_origin(declared(dataclasses.replace(node, build=build), delivery), from_parent)
     groups, ungrouped = _recall_groups(node, build, whole, delivery, shared_stores)
@@ -74,7 +76,7 @@ def _divide(
         yield replace(kept, listed=True, paths=whole.paths, former_names=whole.former_names)
     else:
         # It only deploys others, so it isn't listed, but it keeps the routes and PVCs that belong to none of them.
-        rest = declared(dataclasses.replace(node, build=Build(ungrouped)), delivery)
+        rest = declared(dataclasses.replace(node, build=RenderedFolder(ungrouped)), delivery)
         yield replace(
             whole, listed=False, routes=rest.routes, network=rest.network, claims=rest.claims, details=rest.details
         )
@@ -87,7 +89,7 @@ def _divide(
             yield _declare_part(group, dataclasses.replace(node, build=build), whole, delivery)
 
 
-def _inherit_name(part: Group, whole: DeclaredApplication, *, is_in_one_place: bool) -> None:
+def _inherit_name(part: ObjectGroup, whole: DeclaredApplication, *, is_in_one_place: bool) -> None:
     """Give a split-off application its parent's name as a former one, if the parent could pass for one application.
 
     What the owner made private under that name then stays private.
@@ -99,7 +101,7 @@ def _inherit_name(part: Group, whole: DeclaredApplication, *, is_in_one_place: b
         part.former_names.add(whole.name)
 
 
-def _is_application(node: Node, unit: DeclaredApplication) -> bool:
+def _is_application(node: DeliveryNode, unit: DeclaredApplication) -> bool:
     """Return whether to list an Argo CD or Flux object as an application although no workload was found in it.
 
     A Kustomization `…secrets` of another repository isn't one, unless that's a product's name.
@@ -124,8 +126,12 @@ def _is_unread_app_of_apps(application: DeclaredApplication) -> bool:
 
 
 def _recall_groups(
-    node: Node, build: Build, whole: DeclaredApplication, delivery: Delivery, shared_stores: Services
-) -> tuple[list[Group], list[Obj]]:
+    node: DeliveryNode,
+    build: RenderedFolder,
+    whole: DeclaredApplication,
+    delivery: DeliveryTree,
+    shared_stores: Services,
+) -> tuple[list[ObjectGroup], list[Obj]]:
     """Return the applications among rendered objects, and the objects that belong to none. The result is cached."""
     contents = dataclasses.replace(node, build=build.without_paths())
     groups, rest = delivery.repo.cache.results.recall(
@@ -135,7 +141,7 @@ def _recall_groups(
 
 
 def _find_groups(
-    node: Node, whole: DeclaredApplication, splits: tuple[Split, ...], shared_stores: Services
+    node: DeliveryNode, whole: DeclaredApplication, splits: tuple[Split, ...], shared_stores: Services
 ) -> Division:
     members = Members(node.build, whole.namespace)
     charts = [source for source in whole.sources if source.chart]
@@ -150,7 +156,7 @@ def _find_groups(
     return number_division(*distribute(found, members, whole.name, splits), node.build)
 
 
-def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
+def _is_carrier(charts: Sequence[UnrenderedChart], node: DeliveryNode) -> bool:
     """Return whether unrendered charts or bases bring no software, only Applications or CRDs, like `argocd-apps`."""
     for chart in charts:
         is_local = any(local.name == chart.name for local in node.build.local_charts)
@@ -165,7 +171,7 @@ def _is_carrier(charts: Sequence[UnrenderedChart], node: Node) -> bool:
     return False
 
 
-def _is_installed_apart(bases: Sequence[UnrenderedChart], node: Node) -> bool:
+def _is_installed_apart(bases: Sequence[UnrenderedChart], node: DeliveryNode) -> bool:
     """Return whether a versioned remote base is in a folder named after it, like `keda/`, that has no Applications."""
     for base in bases:
         folder = posixpath.dirname(base.file)
@@ -175,7 +181,7 @@ def _is_installed_apart(bases: Sequence[UnrenderedChart], node: Node) -> bool:
     return False
 
 
-def _with_origin(application: DeclaredApplication, group: Group) -> DeclaredApplication:
+def _with_origin(application: DeclaredApplication, group: ObjectGroup) -> DeclaredApplication:
     """Return an application with the reasons for its grouping, its former names and its objects' names."""
     names = {obj.name for obj in group.objects if "Secret" not in obj.kind}
     names.update(chart.release for chart in group.charts if chart.release)
@@ -187,7 +193,7 @@ def _with_origin(application: DeclaredApplication, group: Group) -> DeclaredAppl
     )
 
 
-def _narrow(build: Build, group: Group) -> Build:
+def _narrow(build: RenderedFolder, group: ObjectGroup) -> RenderedFolder:
     """Return the objects, charts and paths of a build that belong to one application's group."""
     names = {chart.name for chart in group.charts}
     labels = {string(mapping(obj.metadata.get("labels")).get("helm.sh/chart")) for obj in group.objects}
@@ -198,7 +204,7 @@ def _narrow(build: Build, group: Group) -> Build:
     paths = {obj.file for obj in group.objects} | {chart.file for chart in group.charts}
     if name_folder(group.folder) in (group.name, *group.former_names):
         paths.add(group.folder)
-    return Build(
+    return RenderedFolder(
         group.objects,
         charts=list(filter(is_own, build.charts)),
         local_charts=list(filter(is_own, build.local_charts)),
@@ -210,7 +216,7 @@ def _narrow(build: Build, group: Group) -> Build:
     )
 
 
-def _installs_software(node: Node, application: DeclaredApplication) -> bool:
+def _installs_software(node: DeliveryNode, application: DeclaredApplication) -> bool:
     """Return whether an app-of-apps is an application too, like an Argo CD that manages itself."""
     if any(chart.repository and chart.name not in _CARRIERS for chart in application.charts):
         return True
@@ -223,7 +229,9 @@ def _installs_software(node: Node, application: DeclaredApplication) -> bool:
     return may_install and is_product(application.name, ()) and not has_namesake
 
 
-def _declare_part(group: Group, node: Node, unit: DeclaredApplication, delivery: Delivery) -> DeclaredApplication:
+def _declare_part(
+    group: ObjectGroup, node: DeliveryNode, unit: DeclaredApplication, delivery: DeliveryTree
+) -> DeclaredApplication:
     part = declare_group(group, delivery, node.build, node.obj)
     return replace(
         part,
@@ -240,7 +248,7 @@ def _declare_part(group: Group, node: Node, unit: DeclaredApplication, delivery:
 
 
 def declare_group(
-    group: Group, delivery: Delivery, build: Build | None = None, unit: Obj | None = None
+    group: ObjectGroup, delivery: DeliveryTree, build: RenderedFolder | None = None, unit: Obj | None = None
 ) -> DeclaredApplication:
     """Return the application for a group of objects in `build`; `unit` is the Argo CD or Flux object applying it."""
     if group.charts:
@@ -248,17 +256,17 @@ def declare_group(
     else:
         first = min(group.objects, key=lambda obj: (not is_workload(obj), obj.name != group.name))
     head = first.with_metadata(name=group.name, namespace=group.namespace)
-    return _with_origin(declare_manifests(head, _narrow(build or Build(), group), delivery, unit=unit), group)
+    return _with_origin(declare_manifests(head, _narrow(build or RenderedFolder(), group), delivery, unit=unit), group)
 
 
 def declare_manifests(
-    head: Obj, build: Build, delivery: Delivery, *, listed: bool = True, unit: Obj | None = None
+    head: Obj, build: RenderedFolder, delivery: DeliveryTree, *, listed: bool = True, unit: Obj | None = None
 ) -> DeclaredApplication:
     """Return an application for manifests that have no Argo CD or Flux object, with the name and file of `head`."""
     destination = {"namespace": head.namespace}
     stand_in = head.with_body({"kind": "Application", "metadata": head.metadata, "spec": {"destination": destination}})
     return replace(
-        declared(Node(stand_in, build, [], unit=unit), delivery),
+        declared(DeliveryNode(stand_in, build, [], unit=unit), delivery),
         engine="none",
         kind="Manifests",
         role="manifests",

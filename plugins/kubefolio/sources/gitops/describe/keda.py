@@ -7,20 +7,20 @@ from msgspec.structs import replace
 from kubefolio.facts.network import Backend, Route
 from kubefolio.facts.routing import RouteRule
 from kubefolio.facts.values import mapping, mappings, string, strings, text
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.files.repository import Obj
 
 _GROUP = "http.keda.sh"
 _INTERCEPTOR = "interceptor"
 
 
-def follow_interceptor(routes: Iterable[Route], objects: Iterable[Obj], place: Place) -> tuple[Route, ...]:
+def follow_interceptor(routes: Iterable[Route], objects: Iterable[Obj], place: ReleaseName) -> tuple[Route, ...]:
     """Return routes with KEDA's HTTP interceptor replaced by the Service that it forwards each host to."""
     targets = dict(_list_targets(objects, place))
     return tuple(_follow_route(route, targets) for route in routes)
 
 
-def _list_targets(objects: Iterable[Obj], place: Place) -> Iterator[tuple[str, Backend]]:
+def _list_targets(objects: Iterable[Obj], place: ReleaseName) -> Iterator[tuple[str, Backend]]:
     """Yield each host of an HTTPScaledObject or an InterceptorRoute with its Service."""
     for obj in objects:
         if obj.group != _GROUP:

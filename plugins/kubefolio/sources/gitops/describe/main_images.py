@@ -32,11 +32,11 @@ from kubefolio.sources.gitops.describe.container_choice import (
 )
 from kubefolio.sources.gitops.describe.guesses.value_images import find_bare_tag, list_value_containers
 from kubefolio.sources.gitops.files.remote_charts import NOT_PACKAGED
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.render.containers import (
     LONG_RUNNING,
     SHORT_LIVED,
-    Container,
+    DeclaredContainer,
     has_lasting_workloads,
     list_containers,
     list_operated_containers,
@@ -60,7 +60,7 @@ class MainImages(NamedTuple):
     """The main image's tag if only that is known, as when Helm values set `image.tag` but no repository."""
 
 
-def find_main_images(name: str, build: Build) -> MainImages:
+def find_main_images(name: str, build: RenderedFolder) -> MainImages:
     """Return an application's main images; none if they're in a chart or base that wasn't rendered."""
     chart_names = _name_own_charts(name, build)
     own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
@@ -88,7 +88,9 @@ def find_main_images(name: str, build: Build) -> MainImages:
     return _choose(containers, names) if containers else _find_in_values(own_charts, names)
 
 
-def _without_bystanders(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
+def _without_bystanders(
+    containers: list[DeclaredContainer], build: RenderedFolder, names: Sequence[str]
+) -> list[DeclaredContainer]:
     """Drop unrelated containers, like a collector, if a custom resource or a release runs the application's product."""
     for product in _list_products_run_by_others(names[0], build.objects):
         containers = [
@@ -99,7 +101,7 @@ def _without_bystanders(containers: list[Container], build: Build, names: Sequen
     return containers
 
 
-def confirm_guessed_tag(name: str, main: MainImages, build: Build) -> MainImages:
+def confirm_guessed_tag(name: str, main: MainImages, build: RenderedFolder) -> MainImages:
     """Return the main images with the tag that the values of a rendered chart suggest, if a container has it.
 
     A chart may run several images, of which only its values tell the main one.
@@ -114,7 +116,7 @@ def confirm_guessed_tag(name: str, main: MainImages, build: Build) -> MainImages
     return main
 
 
-def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
+def _list_sole_stores(containers: Sequence[DeclaredContainer]) -> tuple[Untrusted, ...]:
     """Return the database images among containers, if all other containers are helpers such as exporters."""
     programs = {container.image: parse_image(container.image).name for container in containers}
     if not all(program in STORE_IMAGES or is_companion(program) for program in programs.values()):
@@ -122,7 +124,7 @@ def _list_sole_stores(containers: Sequence[Container]) -> tuple[Untrusted, ...]:
     return tuple(Untrusted(image) for image in sorted(programs) if programs[image] in STORE_IMAGES)
 
 
-def _may_run_more(name: str, build: Build) -> bool:
+def _may_run_more(name: str, build: RenderedFolder) -> bool:
     """Return whether an application may run more than its databases: in a job, by an operator, or in an unread part."""
     containers = list_operated_containers(build.objects) + list_containers(build.objects, SHORT_LIVED)
     programs = {parse_image(container.image).name for container in containers} - RUNTIMES - STORE_IMAGES.keys()
@@ -134,7 +136,7 @@ def _may_run_more(name: str, build: Build) -> bool:
     return any(obj.is_delivery or describes_program(obj) or is_subscription(obj) for obj in others)
 
 
-def _list_lasting_containers(name: str, build: Build) -> list[Container]:
+def _list_lasting_containers(name: str, build: RenderedFolder) -> list[DeclaredContainer]:
     """Return an application's long-running containers, including those that operators run for it.
 
     If it has workloads too, or is named after the image of another custom resource, an operator's image must match its
@@ -153,18 +155,20 @@ def _is_in_name(image: str, name: str) -> bool:
     return is_own_image(image, runs) or any(is_image_of(image, *list_upstream_images(run)) for run in runs)
 
 
-def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[Container]:
+def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[DeclaredContainer]:
     """Return the images in custom resources of unknown operators that have the application's name."""
     custom = [obj for obj in objects if describes_program(obj) and not find_operator(obj)]
-    containers = [Container(read_image(name_written_image(obj)), obj.name) for obj in custom]
+    containers = [DeclaredContainer(read_image(name_written_image(obj)), obj.name) for obj in custom]
     return [container for container in containers if is_same_name(parse_image(container.image).name, name)]
 
 
-def _has_similar_image(containers: Sequence[Container], names: Sequence[str]) -> bool:
+def _has_similar_image(containers: Sequence[DeclaredContainer], names: Sequence[str]) -> bool:
     return any(is_similar_image(container.image, names) for container in containers)
 
 
-def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[str]) -> list[Container]:
+def _prefer_own_jobs(
+    containers: list[DeclaredContainer], build: RenderedFolder, names: Sequence[str]
+) -> list[DeclaredContainer]:
     """Return the job containers with an image named like the application, else `containers`, else its one CronJob's."""
     is_own = is_own_image if containers else is_similar_image
     upstream = () if containers else list_upstream_images(names[0])
@@ -173,7 +177,7 @@ def _prefer_own_jobs(containers: list[Container], build: Build, names: Sequence[
     return own or containers or _list_sole_job(build, names[0])
 
 
-def _list_sole_job(build: Build, name: str) -> list[Container]:
+def _list_sole_job(build: RenderedFolder, name: str) -> list[DeclaredContainer]:
     """Return an application's CronJob containers if it runs nothing else, and their one image is no general tool."""
     jobs = list_containers(build.objects, frozenset({"CronJob"}))
     has_unread_parts = build.unrendered or build.unknown
@@ -191,7 +195,7 @@ def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> 
     releases = {find_bare_tag(base, names) for base in charts if not base.release} - {""}
     if len(releases) > 1:
         return MainImages()
-    containers: list[Container] = []
+    containers: list[DeclaredContainer] = []
     for chart in charts:
         if tag := find_bare_tag(chart, names):
             return MainImages(tag=Untrusted(tag))
@@ -199,11 +203,13 @@ def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> 
     return _choose(containers, names)
 
 
-def _choose(containers: list[Container], names: Sequence[str]) -> MainImages:
+def _choose(containers: list[DeclaredContainer], names: Sequence[str]) -> MainImages:
     return MainImages(tuple(map(Untrusted, sorted(choose_images(containers, names)))))
 
 
-def find_release_tag(name: str, main: MainImages, build: Build, sources: Sequence[DeclaredSource]) -> Untrusted:
+def find_release_tag(
+    name: str, main: MainImages, build: RenderedFolder, sources: Sequence[DeclaredSource]
+) -> Untrusted:
     """Return `main.tag`; if no tag is set, the Git tag at which the application deploys its upstream repository."""
     if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
         return main.tag
@@ -231,7 +237,7 @@ def _list_products_run_by_others(name: str, objects: Sequence[Obj]) -> set[str]:
     return products & subjects
 
 
-def _name_own_charts(name: str, build: Build) -> set[str]:
+def _name_own_charts(name: str, build: RenderedFolder) -> set[str]:
     """Return the names of the charts that install the application itself, and not something like its database."""
     charts = {str(chart.name) for chart in build.charts} | {chart.name for chart in build.unrendered}
     is_alone = len(charts) == 1 and not (build.unrendered and has_lasting_workloads(build))
@@ -242,13 +248,13 @@ def _name_own_charts(name: str, build: Build) -> set[str]:
     return same or similar | (charts & GENERAL_CHARTS) or _name_own_bases(name, build)
 
 
-def _may_serve_objects(chart: str, build: Build) -> bool:
+def _may_serve_objects(chart: str, build: RenderedFolder) -> bool:
     """Return whether a chart like `redis` may just support a program among the application's other manifests."""
     may_run = any(obj.kind in LONG_RUNNING or obj.is_delivery or describes_program(obj) for obj in build.objects)
     return may_run or bool(build.objects and is_store(chart))
 
 
-def _name_own_bases(name: str, build: Build) -> set[str]:
+def _name_own_bases(name: str, build: RenderedFolder) -> set[str]:
     """Return the names of versioned remote bases that install what the application is named after, like `keda`.
 
     Empty if the application has a chart or a long-running workload.

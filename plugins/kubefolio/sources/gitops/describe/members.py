@@ -11,7 +11,7 @@ from kubefolio.facts.values import dotted, mapping, mappings, string
 from kubefolio.integrations.shared.mentions import find_mentions, list_services_meant
 from kubefolio.sources.gitops.describe import network
 from kubefolio.sources.gitops.files.folders import find_own_folder
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.render.images import pod_specs, read_image
 from kubefolio.sources.gitops.render.operated import find_operator
 
@@ -32,7 +32,7 @@ def read_pod_labels(obj: Obj) -> dict[str, str]:
 class Members:
     """The workloads, releases and unrendered charts in a build, described for grouping into applications."""
 
-    def __init__(self, build: Build, namespace: str) -> None:
+    def __init__(self, build: RenderedFolder, namespace: str) -> None:
         """Take rendered manifests, and the default namespace for objects that set none."""
         self.by_key: dict[MemberKey, Member] = {}
         self.objects = defaultdict[MemberKey, list[Obj]](list)
@@ -113,7 +113,7 @@ class Members:
     def list_served(self, obj: Obj) -> Iterator[tuple[tuple[str, str], Sequence[str]]]:
         """Yield ((namespace, Service), hosts) for each backend of a route; nothing if the object isn't a route."""
         if obj.kind in network.KINDS:
-            for route in network.routes([obj], (), network.Place("", self.find_namespace(obj))):
+            for route in network.routes([obj], (), network.ReleaseName("", self.find_namespace(obj))):
                 yield from route.list_served()
 
     def _list_used(self, obj: Obj, namespace: str) -> Iterator[MemberKey]:

@@ -14,11 +14,11 @@ from kubefolio.facts.software import find_known
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string
 from kubefolio.integrations.shared.mentions import find_mentions
 from kubefolio.sources.gitops.describe.guards import DEFINED, MIDDLEWARE, list_guards
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.describe.offers import POSTGRES, REFLECTOR, is_plain_custom
 from kubefolio.sources.gitops.files import documents
 from kubefolio.sources.gitops.files.budget import spend_on_values
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.images import POD_PARENTS
 from kubefolio.sources.gitops.render.operated import describes_program
 from kubefolio.support.go_yaml import Plain, YamlError
@@ -50,7 +50,7 @@ BUCKET_CLASS = "bucket:"
 """The prefix of a reference to a bucket's storage class, as an ObjectBucketClaim makes."""
 
 
-def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[Mention, ...]:
+def list_mentions(build: RenderedFolder, routes: Sequence[Route], place: ReleaseName) -> tuple[Mention, ...]:
     """Return the Services and hosts that an application's settings name, and the sign-in services of its routes."""
     mentions = set(list_guards(build, routes, place))
     has_grafana = _has_grafana(build)
@@ -79,7 +79,7 @@ def list_mentions(build: Build, routes: Sequence[Route], place: Place) -> tuple[
     return tuple(sorted(mentions))
 
 
-def _has_grafana(build: Build) -> bool:
+def _has_grafana(build: RenderedFolder) -> bool:
     """Return whether an application runs Grafana, by a Grafana custom resource or a chart's `grafana` section."""
     sections = (mapping(chart.values.get("grafana")) for chart in build.unrendered)
     is_in_chart = any(section and section.get("enabled") is not False for section in sections)
@@ -90,7 +90,7 @@ def _is_data_source(obj: Obj) -> bool:
     return obj.kind in _DATA_SOURCE_KINDS or "grafana_datasource" in mapping(obj.metadata.get("labels"))
 
 
-def _list_unused(build: Build) -> set[Obj]:
+def _list_unused(build: RenderedFolder) -> set[Obj]:
     """Return the ConfigMaps and ExternalSecrets that nothing refers to, if the application has no pods."""
     if build.unrendered or build.unknown or any(obj.kind in POD_PARENTS for obj in build.objects):
         return set()
@@ -100,7 +100,7 @@ def _list_unused(build: Build) -> set[Obj]:
     return {obj for obj in holders if _name_settings(obj) not in names}
 
 
-def _list_other_calls(obj: Obj, place: Place) -> Iterator[Mention]:
+def _list_other_calls(obj: Obj, place: ReleaseName) -> Iterator[Mention]:
     """Yield the `….svc` addresses in a custom resource of an unknown kind, or in a Crossplane Composition."""
     if obj.kind == "Composition":
         composite = mapping(obj.spec.get("compositeTypeRef"))
@@ -112,7 +112,7 @@ def _list_other_calls(obj: Obj, place: Place) -> Iterator[Mention]:
         yield Mention("address", place.namespace, f"{DEFINED}{obj.group}/{obj.kind.removeprefix('X')}")
 
 
-def _list_full_names(settings: Body, place: Place) -> Iterator[Mention]:
+def _list_full_names(settings: Body, place: ReleaseName) -> Iterator[Mention]:
     mentions = find_mentions(_prepare(settings, place), place.namespace)
     return (mention for mention in mentions if ".svc" in mention.name)
 
@@ -179,7 +179,7 @@ class SettingsUse(NamedTuple):
     variable: str = ""
 
 
-def list_settings_uses(build: Build, place: Place) -> Iterator[SettingsUse]:
+def list_settings_uses(build: RenderedFolder, place: ReleaseName) -> Iterator[SettingsUse]:
     """Yield each use of a ConfigMap or Secret by an application's pods.
 
     If the application declares that object itself, only uses of single keys are yielded.
@@ -232,7 +232,7 @@ def list_referenced(uses: Iterable[SettingsUse], deployed: Mapping[tuple[str, st
                 caller = "" if use.key else _name_reader(variable, holder)
                 by_caller.setdefault(caller, {})[variable] = value
             for caller, variables in by_caller.items():
-                named = find_mentions(_prepare(variables, Place("", use.namespace)), use.namespace)
+                named = find_mentions(_prepare(variables, ReleaseName("", use.namespace)), use.namespace)
                 yield from (replace(mention, caller=caller, loaded_from=loaded_from) for mention in named)
 
 
@@ -249,7 +249,9 @@ def _name_settings(holder: Obj) -> str:
     return string(dotted(holder.spec, "target.name")) or holder.name
 
 
-def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> Iterator[Mention]:
+def list_copied(
+    build: RenderedFolder, place: ReleaseName, deployed: Mapping[tuple[str, str, str], Obj]
+) -> Iterator[Mention]:
     """Yield the Services that the names or contents of Secrets point to, if copied from another namespace.
 
     For example, an ExternalSecret that copies `postgres-app` from the namespace `db` suggests a database there.
@@ -268,7 +270,7 @@ def list_copied(build: Build, place: Place, deployed: Mapping[tuple[str, str, st
             yield from find_mentions(_read_settings(original), namespace)
 
 
-def _find_origin(secret: Obj, place: Place, deployed: Mapping[tuple[str, str, str], Obj]) -> str:
+def _find_origin(secret: Obj, place: ReleaseName, deployed: Mapping[tuple[str, str, str], Obj]) -> str:
     """Return the namespace that an ExternalSecret copies from; empty if its store may be outside the cluster."""
     kind = string(dotted(secret.spec, "secretStoreRef.kind")) or "SecretStore"
     home = place.of(secret).namespace if kind == "SecretStore" else ""
@@ -294,7 +296,7 @@ def _read_settings(obj: Obj) -> Plain:
     return obj.spec if obj.kind in POD_PARENTS or obj.kind in _CLIENT_KINDS or describes_program(obj) else None
 
 
-def _prepare(settings: Plain, place: Place) -> Plain:
+def _prepare(settings: Plain, place: ReleaseName) -> Plain:
     """Return settings with `{{ .Release.Name }}` filled in.
 
     An embedded config file is parsed if it has parts to skip, like `enabled: false` or a list of probe targets.

@@ -17,7 +17,7 @@ from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationS
 from kubefolio.facts.values import Body, mapping, string, text
 from kubefolio.integrations.shared.common import is_custom_group
 from kubefolio.sources.gitops.files.repository import ARGO, Obj
-from kubefolio.sources.named_kinds import Tally, label, list_warnings, match_kind, spell_types
+from kubefolio.sources.named_kinds import KindTally, label, list_warnings, match_kind, spell_types
 from kubefolio.support.language import Message
 from kubefolio.support.problems import ReportProblems
 
@@ -25,7 +25,7 @@ _Cluster = tuple[int, Untrusted]
 _IN_CLUSTER = Untrusted("in-cluster")
 
 
-class Deployed(NamedTuple):
+class DeployedObjects(NamedTuple):
     """What a repository deploys."""
 
     repository: Repository
@@ -34,7 +34,7 @@ class Deployed(NamedTuple):
 
 
 def read_named_kinds(
-    entries: Sequence[str], deployed: Deployed, written: Sequence[Obj], report: ReportProblems
+    entries: Sequence[str], deployed: DeployedObjects, written: Sequence[Obj], report: ReportProblems
 ) -> tuple[NamedKind, ...]:
     """Return the named kinds, and warn of each that Git lacks. `written` are the objects in all its files."""
     definitions = _index_definitions(written)
@@ -60,7 +60,7 @@ class CustomCounts(NamedTuple):
     """Of the kinds whose CRD is in the repository."""
 
 
-def count_manifests(deployed: Deployed, written: Sequence[Obj]) -> CustomCounts:
+def count_manifests(deployed: DeployedObjects, written: Sequence[Obj]) -> CustomCounts:
     """Return how many rows each kind would have if the owner named it."""
     definitions = _index_definitions(written)
     names = {(split_entry(name)[1], string(each.get("kind"))): name for name, each in definitions.items()}
@@ -83,7 +83,7 @@ def _read_scope(definition: Body) -> bool | None:
     return {"Namespaced": True, "Cluster": False}.get(string(definition.get("scope")))
 
 
-def _list_manifests(deployed: Deployed) -> Iterator[tuple[_Cluster, CustomManifest]]:
+def _list_manifests(deployed: DeployedObjects) -> Iterator[tuple[_Cluster, CustomManifest]]:
     for application in deployed.applications:
         for number, rendered in zip(application.environments, application.details, strict=False):
             cluster = (number, Untrusted(str(application.destination or _IN_CLUSTER)))
@@ -94,7 +94,7 @@ def _list_manifests(deployed: Deployed) -> Iterator[tuple[_Cluster, CustomManife
             yield (0, _IN_CLUSTER), CustomManifest(text(ARGO), text("ApplicationSet"), *names)
 
 
-def _is_whole(deployed: Deployed) -> bool:
+def _is_whole(deployed: DeployedObjects) -> bool:
     """Return whether nothing that wasn't read may deploy further objects."""
     has_unread = any(part.kind != "environment" for part in deployed.repository.unread)
     return not has_unread and all(application.is_rendered for application in deployed.applications)
@@ -111,7 +111,7 @@ def _describe_kind(
         unread = Message("charts or other sources that weren't read may have more {kind}", kind=label(name))
         origin = replace(origin, partial=Partial(Missing(unread, "undecidable")))
     is_namespaced = _read_scope(definition)
-    tally = Tally()
+    tally = KindTally()
     tally.add(_list_rows(manifests, is_namespaced=is_namespaced))
     return NamedKind(name, tally.read_counts(origin), manifests[0][1].kind, is_namespaced, rows=tally.list_rows())
 

@@ -27,7 +27,7 @@ KINDS = frozenset(kind.name for kind in integrations.KINDS if kind.fact is Route
 _BY_NAME = {kind.name: kind for kind in integrations.KINDS if kind.fact is Route}
 
 
-class Place(NamedTuple):
+class ReleaseName(NamedTuple):
     """Name and namespace of a release."""
 
     name: str
@@ -40,7 +40,7 @@ class Place(NamedTuple):
         return RELEASE.sub(lambda match: self.name if match[1] == "Name" else self.namespace, template)
 
     def of(self, obj: Obj) -> Self:
-        """Return a copy of this `Place` with the object's namespace, if the object sets one."""
+        """Return a copy of this `ReleaseName` with the object's namespace, if the object sets one."""
         return self._replace(namespace=self.fill(obj.namespace) or self.namespace)
 
     def of_chart(self, chart: UnrenderedChart) -> Self:
@@ -48,20 +48,20 @@ class Place(NamedTuple):
         return self._replace(name=chart.release or self.name, namespace=chart.namespace or self.namespace)
 
 
-def parse_declared(kind: Kind, metadata: Body, spec: Body, place: Place) -> Any:  # noqa: ANN401
+def parse_declared(kind: Kind, metadata: Body, spec: Body, place: ReleaseName) -> Any:  # noqa: ANN401
     """Parse a manifest's metadata and spec into a fact such as a `Route`, with `{{ .Release.… }}` filled in."""
     manifest = {"metadata": {**metadata, "namespace": place.namespace}, "spec": spec}
     fact = parse_manifest(kind, manifest, lambda value: text(place.fill(value)))
     return replace(fact, mentions=()) if isinstance(fact, Middleware) else fact  # `guards` reads those
 
 
-def parse_object(kind: Kind, obj: Obj, place: Place) -> Any:  # noqa: ANN401
+def parse_object(kind: Kind, obj: Obj, place: ReleaseName) -> Any:  # noqa: ANN401
     """Parse an object in Git into a fact such as a `Route`, as if it had been read from a cluster."""
     metadata = {"name": obj.name, "annotations": obj.annotations, "labels": obj.metadata.get("labels")}
     return parse_declared(kind, metadata, obj.spec, place.of(obj))
 
 
-def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple[Route, ...]:
+def routes(objects: Iterable[Obj], values: Iterable[Any], place: ReleaseName) -> tuple[Route, ...]:
     """Return the routes that an application declares."""
     declared: list[Route] = []
     for obj in filterfalse(_only_redirects_to_https, objects):
@@ -78,7 +78,7 @@ def routes(objects: Iterable[Obj], values: Iterable[Any], place: Place) -> tuple
     return tuple(dict.fromkeys(declared))
 
 
-def _parse_route(manifest: RouteManifest, place: Place) -> Route:
+def _parse_route(manifest: RouteManifest, place: ReleaseName) -> Route:
     name = place.fill(string(manifest.metadata.get("name")))
     metadata = manifest.metadata | {"name": name if name and "{{" not in name else place.name}
     route: Route = parse_declared(_BY_NAME[manifest.kind], metadata, manifest.spec, place)
@@ -107,7 +107,9 @@ def _find_route_kind(obj: Obj) -> Kind | None:
     return None
 
 
-def tunnel(images: Iterable[str], objects: Sequence[Obj], values: Iterable[Any], place: Place) -> tuple[Backend, ...]:
+def tunnel(
+    images: Iterable[str], objects: Sequence[Obj], values: Iterable[Any], place: ReleaseName
+) -> tuple[Backend, ...]:
     """Return the Services that an application's Cloudflare tunnel leads to."""
     if not any(cloudflare_tunnel.IMAGE in image for image in images):
         return ()

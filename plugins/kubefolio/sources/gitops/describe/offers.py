@@ -9,9 +9,9 @@ from kubefolio.facts.network import Route
 from kubefolio.facts.values import dotted, mapping, string, strings
 from kubefolio.integrations import KINDS
 from kubefolio.sources.gitops.describe.classes import list_with_embedded
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.describe.other_routes import ROUTES_IN_GIT
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 from kubefolio.sources.gitops.render.operated import describes_program, find_operator
 
@@ -32,7 +32,7 @@ _SERVER_KIND = re.compile(
 _SERVER_KEYS = frozenset({"replicas", "replicaCount", "resources"})
 
 
-def list_offers(build: Build, place: Place) -> Iterator[Offer]:
+def list_offers(build: RenderedFolder, place: ReleaseName) -> Iterator[Offer]:
     """Yield an application's Services, with those that operators and charts create."""
     for obj, namespace in list_with_embedded(build, place):
         if obj.kind == "Service":

@@ -18,8 +18,8 @@ from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
 from kubefolio.integrations.shared.manifest import parse_manifest
 from kubefolio.sources.gitops.describe import volumes
-from kubefolio.sources.gitops.describe.network import Place
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.describe.network import ReleaseName
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 from kubefolio.support.go_yaml import Plain
@@ -28,7 +28,7 @@ _KINDS = {(group, kind.name): kind for kind in KINDS if kind.field in OBJECT_FIE
 _STORES_IN_SETTINGS = [tool.declare_stores for tool in INTEGRATIONS if tool.declare_stores]
 
 
-def read_rendered(build: Build, place: Place) -> Rendered:
+def read_rendered(build: RenderedFolder, place: ReleaseName) -> Rendered:
     """Return a build's manifests as facts, with the file of each. A chart that wasn't rendered is only counted."""
     objects = [obj for obj in build.objects if obj.name and not (obj.is_partial or obj.is_delivery)]
     facts = defaultdict[str, list[Any]](list)
@@ -56,7 +56,9 @@ def read_rendered(build: Build, place: Place) -> Rendered:
     return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})
 
 
-def list_custom(unit: Obj, build: Build, place: Place, groups: Container[str]) -> Iterator[CustomManifest]:
+def list_custom(
+    unit: Obj, build: RenderedFolder, place: ReleaseName, groups: Container[str]
+) -> Iterator[CustomManifest]:
     """Yield an application's objects in some API groups. An Argo CD or Flux object belongs to what it deploys."""
     for obj in (unit, *(obj for obj in build.objects if not obj.is_delivery)):
         if obj.group in groups and obj.name and not obj.is_partial:
@@ -65,7 +67,7 @@ def list_custom(unit: Obj, build: Build, place: Place, groups: Container[str]) -
             yield CustomManifest(group, kind, namespace, name, file, has_own_namespace=bool(obj.namespace))
 
 
-def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+def _list_embedded_stores(build: RenderedFolder, place: ReleaseName) -> Iterator[tuple[Obj, str]]:
     """Yield each secret store in the `extraObjects` of a chart that wasn't rendered, with its namespace."""
     for chart in build.unrendered:
         for body in mappings(chart.values.get("extraObjects")):
@@ -75,7 +77,7 @@ def _list_embedded_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str
                 yield obj, place.of_chart(chart).of(obj).namespace
 
 
-def _list_backup_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]:
+def _list_backup_stores(build: RenderedFolder, place: ReleaseName) -> Iterator[tuple[Obj, str]]:
     """Yield the backup stores that no manifest has, with their namespaces: those in a chart's values or in settings."""
     written = {(obj.group, obj.kind) for obj in build.objects}
     for chart in (*build.unrendered, *build.rendered):
@@ -92,7 +94,7 @@ def _list_backup_stores(build: Build, place: Place) -> Iterator[tuple[Obj, str]]
             yield store, place.of(store).namespace
 
 
-def _list_chart_schedules(build: Build, place: Place) -> Iterator[Obj]:
+def _list_chart_schedules(build: RenderedFolder, place: ReleaseName) -> Iterator[Obj]:
     """Yield the backup schedules in the values of the charts that weren't rendered."""
     for chart in build.unrendered:
         release = as_release(chart, chart.namespace or place.namespace)
@@ -105,7 +107,7 @@ def _name_autoscaled(objects: list[Obj]) -> set[str]:
     return {text(mapping(obj.spec["scaleTargetRef"]).get("name")) for obj in objects if "scaleTargetRef" in obj.spec}
 
 
-def _list_created_claims(obj: Obj, place: Place) -> list[VolumeClaim]:
+def _list_created_claims(obj: Obj, place: ReleaseName) -> list[VolumeClaim]:
     """Return the PVCs that an object such as a StatefulSet creates, unless their names are only guessed."""
     return [claim for claim in volumes.claims([obj], (), place) if not claim.named_by]
 

@@ -14,20 +14,20 @@ from kubefolio.facts.kinship import is_collection, name_folder
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.stages import production, promotion
 from kubefolio.facts.values import Body, string, strings
-from kubefolio.sources.gitops.describe.grouping import Group, divide
+from kubefolio.sources.gitops.describe.grouping import ObjectGroup, divide
 from kubefolio.sources.gitops.describe.inventory import declare_group, declare_manifests
 from kubefolio.sources.gitops.describe.members import is_workload
 from kubefolio.sources.gitops.describe.shared_stores import find_shared_stores
 from kubefolio.sources.gitops.files.folders import find_own_folder, is_retired_path, is_within, list_parents
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.follow import environments
-from kubefolio.sources.gitops.follow.delivery import Delivery
+from kubefolio.sources.gitops.follow.delivery import DeliveryTree
 from kubefolio.sources.gitops.follow.helmfile import is_helmfile, list_releases
 from kubefolio.sources.gitops.follow.k3s import install_helm_charts
 from kubefolio.sources.gitops.follow.roots import PLACEHOLDER
 from kubefolio.sources.gitops.follow.validity import without_invalid
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
-from kubefolio.sources.gitops.render.helm import Release
+from kubefolio.sources.gitops.render.helm import ReleaseToRender
 from kubefolio.sources.gitops.render.kustomize import REMOTE
 
 _EXAMPLE_HOST = re.compile(r"(.+\.)?example\.com|chart-example\.local")
@@ -40,13 +40,13 @@ class _Unit(NamedTuple):
     applications: list[DeclaredApplication]
 
 
-def read_standalone(delivery: Delivery, written: Sequence[Obj], top: str) -> dict[str, list[DeclaredApplication]]:
+def read_standalone(delivery: DeliveryTree, written: Sequence[Obj], top: str) -> dict[str, list[DeclaredApplication]]:
     """Return the applications below the folder `top` that are applied by hand, by environment ("" if there's one)."""
     return _by_environment(list(_Reader(delivery, top).list_units(written)))
 
 
 def read_applied_by_hand(
-    delivery: Delivery, written: Sequence[Obj], path: str, deployed: Collection[str]
+    delivery: DeliveryTree, written: Sequence[Obj], path: str, deployed: Collection[str]
 ) -> dict[str, list[DeclaredApplication]]:
     """Return the applications in a file or folder of `applied_by_hand`, apart from the `deployed` files and folders."""
     units = []
@@ -71,7 +71,7 @@ def _by_environment(units: list[_Unit]) -> dict[str, list[DeclaredApplication]]:
 
 class _Reader:
     def __init__(
-        self, delivery: Delivery, top: str, deployed: Collection[str] = (), *, is_stated: bool = False
+        self, delivery: DeliveryTree, top: str, deployed: Collection[str] = (), *, is_stated: bool = False
     ) -> None:
         self._delivery = delivery
         self._repo = delivery.repo
@@ -128,7 +128,7 @@ class _Reader:
     def _is_inflated_in_place(self, folder: str) -> bool:
         """Return whether a chart's folder has a kustomization that renders it."""
         name = self._delivery.helm.metadata(folder).get("name")
-        return any(chart.name == name for chart in self._builds.get(folder, Build()).local_charts)
+        return any(chart.name == name for chart in self._builds.get(folder, RenderedFolder()).local_charts)
 
     def _is_outermost(self, folder: str) -> bool:
         """Return whether a kustomization is applied directly: nothing includes it, and its parent doesn't skip it."""
@@ -151,7 +151,7 @@ class _Reader:
         return self._builds.keys().isdisjoint(folders)
 
     def _divide(self, objects: Sequence[Obj]) -> list[DeclaredApplication]:
-        build = install_helm_charts(Build(without_invalid(objects, self._repo)), self._delivery.helm)
+        build = install_helm_charts(RenderedFolder(without_invalid(objects, self._repo)), self._delivery.helm)
         self._repo.helm_requests.update(build.helm_requests)
         groups, rest = divide(build.objects, splits=self._repo.splits, charts=build.unrendered)
         applications = [self._declare(group, build) for group in groups if group.release is None]
@@ -164,11 +164,11 @@ class _Reader:
             rest = [obj for obj in rest if obj.kind in get_args(ClassKind) or obj.group in self._repo.named_groups]
         if rest:
             shared = Obj({"metadata": {"name": "shared"}}, *rest[0].place)
-            leftovers = Build(rest, paths={obj.file for obj in rest})
+            leftovers = RenderedFolder(rest, paths={obj.file for obj in rest})
             applications.append(declare_manifests(shared, leftovers, self._delivery, listed=False))
         return applications
 
-    def _declare(self, group: Group, build: Build) -> DeclaredApplication:
+    def _declare(self, group: ObjectGroup, build: RenderedFolder) -> DeclaredApplication:
         is_named_after_folder = group.name == name_folder(group.folder)
         if is_named_after_folder and self._top in self._repo.tree.files:  # the folder is about something else
             group.name = next((obj.name for obj in group.objects if is_workload(obj)), group.name)
@@ -225,7 +225,7 @@ class _Reader:
         if len(values) <= 1:
             values = {"": values.get(production(values), {})}
         for environment, given in values.items():
-            build = self._delivery.helm.render(folder, [given], Release(name, ""))
+            build = self._delivery.helm.render(folder, [given], ReleaseToRender(name, ""))
             build.objects = [_without_default_namespace(obj) for obj in build.objects]
             is_root = any(obj.is_delivery for obj in build.objects)
             if is_root and self._is_stated:  # like Argo CD's chart, it may install software too

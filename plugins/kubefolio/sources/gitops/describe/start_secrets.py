@@ -8,14 +8,14 @@ from kubefolio.facts.details import StartSecret
 from kubefolio.facts.kinship import GENERAL_CHARTS
 from kubefolio.facts.values import dotted, mapping, mappings, string, text
 from kubefolio.integrations.secret_servers import is_server_image, list_named_secrets
-from kubefolio.sources.gitops.describe.network import Place
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.describe.network import ReleaseName
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE, find_secret_metadata
-from kubefolio.sources.gitops.follow.delivery import Delivery
+from kubefolio.sources.gitops.follow.delivery import DeliveryTree
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 
-def list_flux_secrets(unit: Obj, delivery: Delivery) -> Iterator[StartSecret]:
+def list_flux_secrets(unit: Obj, delivery: DeliveryTree) -> Iterator[StartSecret]:
     """Yield the key with which a Kustomization decrypts, its variables, and the login for its source or chart."""
     if unit.kind not in ("Kustomization", "HelmRelease"):
         return
@@ -33,7 +33,7 @@ def list_flux_secrets(unit: Obj, delivery: Delivery) -> Iterator[StartSecret]:
         yield StartSecret(text(namespace), login, "source")
 
 
-def list_repository_secrets(build: Build, place: Place) -> Iterator[StartSecret]:
+def list_repository_secrets(build: RenderedFolder, place: ReleaseName) -> Iterator[StartSecret]:
     """Yield the Secrets that register a repository with Argo CD. Whether they have credentials isn't read."""
     for obj in build.objects:
         metadata = find_secret_metadata(obj)
@@ -42,7 +42,7 @@ def list_repository_secrets(build: Build, place: Place) -> Iterator[StartSecret]
             yield StartSecret(text(place.of(obj).namespace), text(name), "repository")
 
 
-def list_chart_secrets(build: Build, place: Place) -> Iterator[StartSecret]:
+def list_chart_secrets(build: RenderedFolder, place: ReleaseName) -> Iterator[StartSecret]:
     """Yield what the values of known charts name, and those of a general chart that runs a secret server."""
     for chart in (*build.unrendered, *build.rendered):
         release = place.of_chart(chart)

@@ -17,7 +17,7 @@ from kubefolio.sources.gitops.describe.backup_jobs import (
     list_job_backups,
     list_sidecar_backups,
 )
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 
@@ -26,7 +26,7 @@ def find_backups(
     objects: Sequence[Obj],
     values: Sequence[Any],
     charts: Iterable[Chart],
-    place: Place,
+    place: ReleaseName,
     unrendered: Sequence[UnrenderedChart] = (),
 ) -> tuple[DeclaredBackup, ...]:
     """Return the backups that an application declares."""
@@ -45,7 +45,7 @@ def find_backups(
     return tuple(dict.fromkeys(backups))
 
 
-def to_manifest(obj: Obj, place: Place) -> Manifest:
+def to_manifest(obj: Obj, place: ReleaseName) -> Manifest:
     """Return an object as a `Manifest`, the form in which integrations read objects from Git."""
     spec = obj.body if obj.kind == "StorageClass" else obj.spec
     manifest = Manifest(obj.group, text(obj.kind), text(place.of(obj).namespace), text(place.fill(obj.name)), spec)

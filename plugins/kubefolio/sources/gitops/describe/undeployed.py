@@ -25,7 +25,7 @@ from kubefolio.sources.gitops.files.folders import find_own_folder, is_retired_p
 from kubefolio.sources.gitops.files.globs import file_pattern
 from kubefolio.sources.gitops.files.repository import YAML, Obj
 from kubefolio.sources.gitops.follow.argocd import sources_of
-from kubefolio.sources.gitops.follow.delivery import Node
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode
 from kubefolio.sources.gitops.follow.helmfile import is_helmfile
 from kubefolio.sources.gitops.follow.roots import APPLICATION_TEMPLATE, PLACEHOLDER, Roots, is_complete
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
@@ -37,7 +37,7 @@ from kubefolio.sources.gitops.render.remote_bases import describe_remote_base
 _WORKLOAD_TEMPLATE = re.compile(r"^kind:\s*[\"']?(Deployment|StatefulSet|DaemonSet|CronJob)\b", re.MULTILINE)
 
 
-def list_read_paths(nodes: Iterable[Node]) -> set[str]:
+def list_read_paths(nodes: Iterable[DeliveryNode]) -> set[str]:
     """Return the files and folders that these Argo CD and Flux objects read; the top folder is `.`."""
     paths: set[str] = set()
     for node in nodes:
@@ -47,7 +47,7 @@ def list_read_paths(nodes: Iterable[Node]) -> set[str]:
 
 
 def find_undeployed(
-    roots: Roots, written: Sequence[Obj], nodes: Sequence[Node], applied: Collection[str]
+    roots: Roots, written: Sequence[Obj], nodes: Sequence[DeliveryNode], applied: Collection[str]
 ) -> tuple[UndeployedFolder, ...]:
     """Return what nothing deploys. `applied` are the files and folders that were read as applied by hand."""
     finder = _Finder(roots, nodes, applied)
@@ -56,7 +56,7 @@ def find_undeployed(
 
 
 class _Finder:
-    def __init__(self, roots: Roots, nodes: Sequence[Node], applied: Collection[str]) -> None:
+    def __init__(self, roots: Roots, nodes: Sequence[DeliveryNode], applied: Collection[str]) -> None:
         self._repo = roots.repo
         self._helm = roots.delivery.helm
         self._patch_files = roots.patch_files

@@ -55,7 +55,7 @@ from kubefolio.sources.gitops.files.repository import (
 from kubefolio.sources.gitops.files.submodules import list_submodules
 from kubefolio.sources.gitops.follow import helmfile
 from kubefolio.sources.gitops.follow.applicationset import NEEDS_CLUSTERS
-from kubefolio.sources.gitops.follow.delivery import Node
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode
 from kubefolio.sources.gitops.follow.flux_instances import NO_SYNC_PATH
 from kubefolio.sources.gitops.follow.validity import INVALID
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
@@ -353,7 +353,7 @@ def _may_be_workload(backend: Backend) -> bool:
 
 
 def find_unreached(
-    repo: Repo, written: Sequence[Obj], nodes: Sequence[Node], applied: Collection[str] = ()
+    repo: Repo, written: Sequence[Obj], nodes: Sequence[DeliveryNode], applied: Collection[str] = ()
 ) -> Iterator[Unread]:
     """Yield the application folders that nothing deploys, if they're the majority: then a root was probably missed."""
     reached = {node.obj.file for node in nodes} | list_read_paths(nodes) | set(applied)

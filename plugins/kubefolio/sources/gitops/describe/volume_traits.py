@@ -13,10 +13,10 @@ from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.shared.decode import pairs
 from kubefolio.integrations.shared.evidence import Manifest
 from kubefolio.sources.gitops.describe.guesses import app_template
-from kubefolio.sources.gitops.describe.network import Place
+from kubefolio.sources.gitops.describe.network import ReleaseName
 from kubefolio.sources.gitops.describe.storage import add_metadata, to_manifest
 from kubefolio.sources.gitops.describe.volumes import ChartVolume, list_chart_volumes, list_operator_volumes
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _CLAIM = "PersistentVolumeClaim"
@@ -31,7 +31,9 @@ _Claims = defaultdict[tuple[str, str], list[VolumeClaim]]
 """PVCs by namespace and by name without the pod's ordinal: `data-db` for `data-db-0`."""
 
 
-def find_volume_traits(build: Build, claims: Sequence[VolumeClaim], place: Place) -> tuple[VolumeTraits, ...]:
+def find_volume_traits(
+    build: RenderedFolder, claims: Sequence[VolumeClaim], place: ReleaseName
+) -> tuple[VolumeTraits, ...]:
     """Return the backup-related labels and settings of an application's PVCs, pods, storage classes and tools."""
     manifests = [to_manifest(obj, place) for obj in build.objects if obj.kind in _BUILT_IN or "." in obj.group]
     by_stem: _Claims = defaultdict(list)
@@ -124,7 +126,7 @@ def _read_inherited(owner: Manifest, claims: _Claims) -> Iterator[VolumeTraits]:
             yield _describe("pod", replace(manifest, kind=text("Pod")), claim.name)
 
 
-def _read_operated_pods(obj: Obj, place: Place) -> Iterator[VolumeTraits]:
+def _read_operated_pods(obj: Obj, place: ReleaseName) -> Iterator[VolumeTraits]:
     """Yield the backup-related settings of an operator's pods, if the custom resource sets their metadata."""
     pod = Manifest("", text("Pod"), text(place.namespace), text(""), {})
     for volume in list_operator_volumes(obj):
@@ -137,7 +139,7 @@ def _as_manifest(claim: VolumeClaim) -> Manifest:
     return Manifest("", text(_CLAIM), claim.namespace, claim.name, {"storageClassName": claim.storage_class})
 
 
-def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: Place) -> Iterator[VolumeTraits]:
+def _read_chart(chart: UnrenderedChart, claims: Sequence[VolumeClaim], place: ReleaseName) -> Iterator[VolumeTraits]:
     """Yield the backup-related settings of an unrendered chart, and of the PVCs and pods that it probably creates."""
     yield _describe("cluster", Manifest("", text(chart.name), text(place.namespace), text(place.name), chart.values))
     for name, parameters in find_chart(chart.name).list_class_parameters(as_release(chart, place.namespace)):

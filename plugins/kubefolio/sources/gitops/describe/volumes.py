@@ -16,7 +16,7 @@ from kubefolio.integrations import KINDS
 from kubefolio.integrations.kubernetes.storage import OLDER_CLASS
 from kubefolio.sources.gitops.describe.guesses import app_template
 from kubefolio.sources.gitops.describe.guesses.unused_volumes import is_unused
-from kubefolio.sources.gitops.describe.network import Place, parse_declared
+from kubefolio.sources.gitops.describe.network import ReleaseName, parse_declared
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, UnrenderedChart
 from kubefolio.sources.gitops.render.known_charts import find_chart
@@ -110,7 +110,7 @@ class ChartVolume(NamedTuple):
 
 
 def claims(
-    objects: Iterable[Obj], values: Iterable[Any], place: Place, chart_name: str = "", chart_version: str = ""
+    objects: Iterable[Obj], values: Iterable[Any], place: ReleaseName, chart_name: str = "", chart_version: str = ""
 ) -> tuple[VolumeClaim, ...]:
     """Return the PVCs that an application's manifests and Helm values ask for.
 
@@ -145,7 +145,7 @@ def list_mounts(objects: Iterable[Obj], charts: Iterable[UnrenderedChart]) -> se
         for name, path in _find_mounts(chart.values):
             is_in_pod_spec = path[-1:] == ("persistentVolumeClaim",)  # charts pass those on as they are
             if is_in_pod_spec or not is_unused(chart.name, chart.values, path, chart.version):
-                names.add(Place(chart.release, chart.namespace).fill(name) if chart.release else name)
+                names.add(ReleaseName(chart.release, chart.namespace).fill(name) if chart.release else name)
     return names
 
 
@@ -175,7 +175,7 @@ def _find_mounts(section: Body, path: tuple[str, ...] = ()) -> Iterator[tuple[st
 
 
 def _is_claim_name(name: str) -> bool:
-    return bool(_CLAIM_NAME.fullmatch(Place("release", "namespace").fill(name)))
+    return bool(_CLAIM_NAME.fullmatch(ReleaseName("release", "namespace").fill(name)))
 
 
 def list_chart_volumes(chart: UnrenderedChart) -> Iterator[ChartVolume]:
@@ -475,7 +475,7 @@ def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(word for word in words if word not in ("", "spec") and not _STORAGE_KEY.search(word)))
 
 
-def _parse(name: str, spec: Body, place: Place, named_by: Namer) -> VolumeClaim:
+def _parse(name: str, spec: Body, place: ReleaseName, named_by: Namer) -> VolumeClaim:
     if spec.get("storageClassName") == "":
         spec = spec | {"storageClassName": "-"}  # Helm's word for none: without one, it would get the default
     claim: VolumeClaim

@@ -157,7 +157,7 @@ MAX_LIST_ITEMS = 5_000
 MAX_DOCUMENTS = 20_000
 
 
-class Document(msgspec.Struct, array_like=True):
+class YamlDocument(msgspec.Struct, array_like=True):
     line: int
     body: Plain
     """The parsed YAML document, without secret values."""
@@ -172,7 +172,7 @@ class Flaw(msgspec.Struct, array_like=True):
 class ParsedFile(msgspec.Struct, array_like=True):
     """A parsed file, as the cache keeps it."""
 
-    documents: list[Document]
+    documents: list[YamlDocument]
     flaws: list[Flaw]
     hidden: bool = False
     """Whether the file has the comment `+argocd:skip-file-rendering`."""
@@ -220,7 +220,7 @@ def _describe_flaw(error: YamlError, text: DocumentText) -> Flaw:
 
 def add(parsed: ParsedFile, line: int, body: Plain) -> None:
     if not isinstance(body, dict):
-        parsed.documents.append(Document(line, body))
+        parsed.documents.append(YamlDocument(line, body))
         return
     if is_list(body):
         if len(body["items"]) > MAX_LIST_ITEMS:
@@ -230,7 +230,7 @@ def add(parsed: ParsedFile, line: int, body: Plain) -> None:
         return
     if is_encrypted(body):
         parsed.flaws.append(Flaw(line, "encrypted", "values are encrypted with SOPS"))
-    parsed.documents.append(Document(line, cut(body)))
+    parsed.documents.append(YamlDocument(line, cut(body)))
 
 
 def is_list(body: dict[str, Plain]) -> bool:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from kubefolio.facts.base import Untrusted
-from kubefolio.facts.repository import ApplicationHistory, Commit, DeclaredApplication, History, MonthlyChanges
+from kubefolio.facts.repository import ApplicationHistory, Commit, CommitHistory, DeclaredApplication, MonthlyChanges
 from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStart
@@ -24,7 +24,7 @@ MAX_SUBJECT = 200
 LAST_COMMITS = 5
 
 
-class Change(NamedTuple):
+class CommitChange(NamedTuple):
     commit: Commit
     paths: tuple[str, ...]
     has_parent: bool = True
@@ -41,13 +41,13 @@ class _ApplicationPaths(NamedTuple):
 
 def read_history(
     store: Path, commit: str, applications: Sequence[DeclaredApplication], cache: LogCache = NO_CACHE
-) -> History:
+) -> CommitHistory:
     """Return the commits that changed each application's files, without merges and without following renames."""
     paths = [_ApplicationPaths(each.name, each.namespace, each.kind, each.paths) for each in applications]
     return cache.recall(_read_history, store, commit, paths)
 
 
-def _read_history(start: LogStart, applications: Sequence[_ApplicationPaths]) -> History:
+def _read_history(start: LogStart, applications: Sequence[_ApplicationPaths]) -> CommitHistory:
     store = Path(start.store)
     commit = start.commit
     owners: dict[str, set[int]] = {}
@@ -66,7 +66,7 @@ def _read_history(start: LogStart, applications: Sequence[_ApplicationPaths]) ->
         for index in {index for path in change.paths for index in owners_of(path, owners, known)}:
             touched[index].append(change.commit)
     histories = map(_summarise, applications, touched)
-    return History(
+    return CommitHistory(
         applications=tuple(sorted(histories, key=lambda item: (item.namespace, item.name, item.kind))),
         commits=len(times),
         complete=not (is_shallow or has_more),
@@ -96,7 +96,7 @@ def _count_by_month(times: list[datetime]) -> tuple[MonthlyChanges, ...]:
     return tuple(MonthlyChanges(f"{year}-{month:02}", count) for (year, month), count in sorted(counts.items()))
 
 
-def read_log(store: Path, commit: str) -> Iterator[Change]:
+def read_log(store: Path, commit: str) -> Iterator[CommitChange]:
     options = ["--name-only", "--no-renames", "-z", f"--max-count={git.MAX_COMMITS}"]
     printed = git.run(store, ["log", FORMAT, *options, commit, "--"])
     for record in printed.decode(errors="replace").split(RECORD)[1:]:
@@ -105,7 +105,7 @@ def read_log(store: Path, commit: str) -> Iterator[Change]:
             at = datetime.fromtimestamp(int(seconds), UTC)
             paths = tuple(path for path in rest.strip("\0\n").split("\0") if path)
             shown_subject = Untrusted(strip_credentials_in(subject)[:MAX_SUBJECT])
-            yield Change(Commit(Untrusted(commit_id), at, shown_subject), paths, has_parent=bool(parents))
+            yield CommitChange(Commit(Untrusted(commit_id), at, shown_subject), paths, has_parent=bool(parents))
 
 
 def owners_of(path: str, owners: dict[str, set[int]], known: dict[str, frozenset[int]]) -> frozenset[int]:

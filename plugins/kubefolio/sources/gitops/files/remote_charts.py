@@ -123,7 +123,7 @@ class Request(msgspec.Struct, frozen=True, kw_only=True):
     """The contents of a local chart's files, by path; empty for a remote chart."""
 
 
-class Manifest(msgspec.Struct, array_like=True):
+class RenderedManifest(msgspec.Struct, array_like=True):
     """A rendered object, without secret values."""
 
     template: str
@@ -156,7 +156,7 @@ class RemoteCharts:
         """The servers that have only timed out."""
         self._failed_pulls_s: list[float] = []
 
-    def find(self, request: Request) -> list[Manifest] | str:
+    def find(self, request: Request) -> list[RenderedManifest] | str:
         """Return a chart's rendered manifests from the cache, or why they aren't there. A miss is noted."""
         for archive in request.archives.values():
             if reason := archive.explain_refusal():
@@ -165,7 +165,7 @@ class RemoteCharts:
         file = self._folder / f"{digest}.manifests"
         with suppress(OSError, msgspec.DecodeError):
             spend(file.stat().st_size // _BYTES_PER_UNIT)
-            return msgspec.msgpack.decode(file.read_bytes(), type=list[Manifest])
+            return msgspec.msgpack.decode(file.read_bytes(), type=list[RenderedManifest])
         if digest not in self._failures:
             self._wanted[digest] = request
         return self._failures.get(digest, "its chart wasn't pulled")
@@ -383,7 +383,7 @@ def _list_template_arguments(request: Request) -> list[str]:
     ]
 
 
-def _parse_manifests(printed: str, max_cpu_s: float) -> list[Manifest]:
+def _parse_manifests(printed: str, max_cpu_s: float) -> list[RenderedManifest]:
     deadline = time.thread_time() + max_cpu_s
     manifests = []
     for document in documents.split(printed):
@@ -395,5 +395,7 @@ def _parse_manifests(printed: str, max_cpu_s: float) -> list[Manifest]:
         parsed = ParsedFile([], [])
         documents.add(parsed, 0, documents.parse(document.text))
         template = source[1] if source else ""
-        manifests += [Manifest(template, item.body) for item in parsed.documents if documents.is_object(item.body)]
+        manifests += [
+            RenderedManifest(template, item.body) for item in parsed.documents if documents.is_object(item.body)
+        ]
     return manifests

@@ -29,7 +29,7 @@ from kubefolio.sources.gitops.files.budget import (
     spend_on_values,
 )
 from kubefolio.sources.gitops.files.checkout import Tree
-from kubefolio.sources.gitops.files.documents import Document, ParsedFile, is_object, parse_file, refuse_file
+from kubefolio.sources.gitops.files.documents import ParsedFile, YamlDocument, is_object, parse_file, refuse_file
 from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.revisions import Revisions
@@ -99,7 +99,7 @@ NO_JSONNET = "Jsonnet isn't supported"
 NOT_RENDERED = "Helm template could not be rendered"
 AT_LIMIT = "rendering stopped at a limit"
 HIDING_OBJECTS = (TOO_MANY, NO_PATH, NO_JSONNET, NOT_RENDERED, AT_LIMIT)
-"""The beginnings of the messages in `Build.unknown` which mean that some objects weren't rendered."""
+"""The beginnings of the messages in `RenderedFolder.unknown` which mean that some objects weren't rendered."""
 
 
 class ValueImage(NamedTuple):
@@ -152,7 +152,7 @@ class UnrenderedChart:
 
 
 @dataclass(slots=True)
-class Build:
+class RenderedFolder:
     """The result of rendering a folder, kustomization or chart: objects, charts, files read, and what's unknown."""
 
     objects: list[Obj] = field(default_factory=list)
@@ -176,11 +176,11 @@ class Build:
     helm_requests: list[str] = field(default_factory=list)
     """The hash of each release that wasn't in the cache of rendered charts."""
 
-    def without_paths(self) -> Build:
+    def without_paths(self) -> RenderedFolder:
         """Return a copy without `paths` to use as a cache key, since a set's order differs between runs."""
         return replace(self, paths=set())
 
-    def add(self, other: Build) -> None:
+    def add(self, other: RenderedFolder) -> None:
         """Append another build's objects, charts and paths, up to `MAX_OBJECTS`: overlays can multiply objects."""
         if len(self.objects) + len(other.objects) > MAX_OBJECTS and TOO_MANY not in self.unknown:
             self.unknown.insert(0, TOO_MANY)
@@ -303,7 +303,7 @@ class Repo:
         usual = max(branches, key=branches.__getitem__, default="")
         return "" if any(map(str.isdigit, usual)) or "*" in usual else usual
 
-    def build_within_budget(self, file: str, line: int, render: Callable[[], Build]) -> Build:
+    def build_within_budget(self, file: str, line: int, render: Callable[[], RenderedFolder]) -> RenderedFolder:
         """Call `render` within an application's work limit. Past it, report a problem and return an empty build."""
         self.progress.tick()
         if current_budget():  # it's a part of something that has one
@@ -316,7 +316,7 @@ class Repo:
                 excess = error if isinstance(error, LimitError) else "nested too deep"
                 message = f"{AT_LIMIT} ({excess})"
                 self.problem(file, line, "limit", message)
-                build = Build(unknown=[message])
+                build = RenderedFolder(unknown=[message])
             else:
                 return build
         charts = self.remote_charts
@@ -354,14 +354,14 @@ class Repo:
             self.cache.put(blob_id, parsed)
         return parsed
 
-    def _is_of_named_group(self, document: Document) -> bool:
+    def _is_of_named_group(self, document: YamlDocument) -> bool:
         return string(mapping(document.body).get("apiVersion")).rpartition("/")[0] in self.named_groups
 
     def _parse(self, path: str) -> ParsedFile:
         data = self.tree.read(path)
         return refuse_file(TOO_LARGE) if len(data) > MAX_FILE_BYTES else parse_file(data)
 
-    def documents(self, path: str) -> list[Document]:
+    def documents(self, path: str) -> list[YamlDocument]:
         spend(len(self.file(path).documents) * WORK_PER_OBJECT)
         return [document for document in self.file(path).documents if isinstance(document.body, dict)]
 

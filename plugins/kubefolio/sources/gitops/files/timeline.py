@@ -28,7 +28,7 @@ class _Commit(NamedTuple):
     email: str
 
 
-class Timeline(NamedTuple):
+class CommitTimeline(NamedTuple):
     """The commits of a branch, oldest first, without those of branches that were merged into it."""
 
     commits: tuple[str, ...]
@@ -54,7 +54,7 @@ class _Branch(NamedTuple):
     is_shallow: bool
 
 
-def read_timeline(store: Path, head: str, now: datetime, owner: str = "", cache: LogCache = NO_CACHE) -> Timeline:
+def read_timeline(store: Path, head: str, now: datetime, owner: str = "", cache: LogCache = NO_CACHE) -> CommitTimeline:
     """Return the timeline that ends with a commit, or raise SourceError. `owner` is the name of the site's owner."""
     branch = cache.recall(_read_branch, store, head)
     earliest_s = _EARLIEST.timestamp()
@@ -65,7 +65,7 @@ def read_timeline(store: Path, head: str, now: datetime, owner: str = "", cache:
         if earliest_s <= seconds <= tomorrow_s:
             latest = max(latest, datetime.fromtimestamp(seconds, UTC))
             commits.append(_Commit(commit, latest, *branch.authors[author]))
-    return Timeline(
+    return CommitTimeline(
         commits=tuple(commit.id for commit in commits),
         days=tuple(commit.at.date() for commit in commits),
         is_shallow=branch.is_shallow,

@@ -18,7 +18,7 @@ from kubefolio.sources.gitops.files.checkout import OwnRepository
 from kubefolio.sources.gitops.files.patterns import Pattern
 from kubefolio.sources.gitops.files.repository import Obj, Repo
 from kubefolio.sources.gitops.files.selectors import read_labels, read_selector
-from kubefolio.sources.gitops.follow.clusters import Cluster, list_needed, selects_clusters
+from kubefolio.sources.gitops.follow.clusters import RegisteredCluster, list_needed, selects_clusters
 from kubefolio.sources.gitops.render import patches
 from kubefolio.sources.gitops.render.gotemplate import Library, Parsed, render
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError, go_value, map_strings, merged, sanitize
@@ -85,7 +85,7 @@ def choose(paths: Iterable[str], rules: list[Body], pattern: Callable[[str], Pat
 
 
 class Generator:
-    def __init__(self, obj: Obj, repo: Repo, own: OwnRepository, clusters: Sequence[Cluster] = ()) -> None:
+    def __init__(self, obj: Obj, repo: Repo, own: OwnRepository, clusters: Sequence[RegisteredCluster] = ()) -> None:
         self.obj = obj
         self.repo = repo
         self.own = own
@@ -144,7 +144,7 @@ class Generator:
             raise UndecidableError("its template needs parameters that aren't in Git")
         return generated.with_metadata(namespace=generated.namespace or self.obj.namespace)
 
-    def _find_cluster(self, destination: Body) -> Cluster | None:
+    def _find_cluster(self, destination: Body) -> RegisteredCluster | None:
         spend(len(self._clusters))
         name = string(destination.get("name"))
         named = (cluster for cluster in self._clusters.values() if name == cluster.name)

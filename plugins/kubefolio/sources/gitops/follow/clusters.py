@@ -7,7 +7,7 @@ from typing import NamedTuple
 from kubefolio.facts.delivery import IN_CLUSTER
 from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, strings
 from kubefolio.sources.gitops.files.budget import spend_on_values
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.template_functions import merged, sanitize
 
 SECRET_TYPE = "argocd.argoproj.io/secret-type"  # noqa: S105 - a label
@@ -19,7 +19,7 @@ _ACTION = re.compile(r"\{\{(.*?)(?:\}\}|\Z)", re.DOTALL)
 _PARAMETER = re.compile(r"(?<![\w.])\.?(\w+)")
 
 
-class Cluster(NamedTuple):
+class RegisteredCluster(NamedTuple):
     """A cluster that's registered with Argo CD by a Secret, of which only the metadata is read."""
 
     name: str
@@ -57,11 +57,11 @@ class Cluster(NamedTuple):
         return {"server", "project", *names, *(() if self.labels else ("metadata",))}
 
 
-OWN_CLUSTER = Cluster("in-cluster", "", {}, {}, is_named=False)
+OWN_CLUSTER = RegisteredCluster("in-cluster", "", {}, {}, is_named=False)
 """The cluster that Argo CD runs in. A Secret outside of Git may give it another name, and labels."""
 
 
-def list_clusters(build: Build) -> Iterator[Cluster]:
+def list_clusters(build: RenderedFolder) -> Iterator[RegisteredCluster]:
     """Yield the clusters that rendered Secrets register with Argo CD, or `clusterCredentials` in Argo CD's chart."""
     for obj in build.objects:
         metadata = find_secret_metadata(obj)
@@ -87,13 +87,13 @@ def find_secret_metadata(obj: Obj) -> Body:
     return obj.metadata if obj.kind == "Secret" else {}
 
 
-def _read_cluster(secret: str, namespace: str, metadata: Body) -> Cluster:
+def _read_cluster(secret: str, namespace: str, metadata: Body) -> RegisteredCluster:
     labels: Body = {key: string(value) for key, value in mapping(metadata.get("labels")).items()}
     labels[SECRET_TYPE] = "cluster"
     annotations: Body = {key: string(value) for key, value in mapping(metadata.get("annotations")).items()}
     stated = next(filter(None, map((annotations | labels).get, _NAME_KEYS)), "")
     is_named = bool(stated) or secret == "in-cluster" or not _MORE_THAN_A_NAME.search(secret)  # noqa: S105 - a name
-    return Cluster(stated or secret, namespace, labels, annotations, is_named)
+    return RegisteredCluster(stated or secret, namespace, labels, annotations, is_named)
 
 
 def selects_clusters(obj: Obj) -> bool:

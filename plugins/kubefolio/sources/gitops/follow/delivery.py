@@ -17,10 +17,10 @@ from kubefolio.facts.values import Body, dotted, mapping, string, text
 from kubefolio.integrations.argocd import cluster
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
 from kubefolio.sources.gitops.files.folders import is_retired_path
-from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, HOLDERS, Build, Obj, Repo
+from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, HOLDERS, Obj, RenderedFolder, Repo
 from kubefolio.sources.gitops.follow import applicationset, flux
 from kubefolio.sources.gitops.follow.argocd import ArgoCD
-from kubefolio.sources.gitops.follow.clusters import OWN_CLUSTER, Cluster, list_clusters, selects_clusters
+from kubefolio.sources.gitops.follow.clusters import OWN_CLUSTER, RegisteredCluster, list_clusters, selects_clusters
 from kubefolio.sources.gitops.follow.environments import SHARED
 from kubefolio.sources.gitops.follow.flux import Flux, instance_as_kustomization
 from kubefolio.sources.gitops.follow.flux_artifacts import list_artifacts, list_origins
@@ -46,9 +46,9 @@ _Found = dict[tuple[str, str, str], Obj | None]
 
 
 @dataclass(slots=True)
-class Node:
+class DeliveryNode:
     obj: Obj
-    build: Build
+    build: RenderedFolder
     children: list[Obj]
     """The Applications, Kustomizations and HelmReleases that this object deploys or generates."""
     missing: str = ""
@@ -58,7 +58,7 @@ class Node:
     """The Application or Kustomization that applies these manifests, if they're only a part of what it applies."""
 
 
-class Delivery:
+class DeliveryTree:
     def __init__(self, repo: Repo, own: OwnRepository) -> None:
         self.repo = repo
         self.own = own
@@ -66,7 +66,7 @@ class Delivery:
         self.kustomize = Kustomize(repo, self.helm, own)
         self.argocd = ArgoCD(repo, own, self.kustomize, self.helm)
         self.flux = Flux(repo, own, self.kustomize, self.helm, self.find)
-        self.nodes: dict[bytes, Node] = {}
+        self.nodes: dict[bytes, DeliveryNode] = {}
         self.keys: dict[int, tuple[Obj, bytes]] = {}
         self.deployed: _Index = {}
         self._built_by: dict[bytes, _Index] = {}
@@ -84,9 +84,9 @@ class Delivery:
         self.providers: list[Obj] = []
         self.written: dict[tuple[str, str], list[Obj]] = {}
         self._root_folders: set[str] = set()
-        self._clusters: list[Cluster] = []
+        self._clusters: list[RegisteredCluster] = []
         """The clusters that the manifests followed so far have registered with Argo CD."""
-        self._written_clusters: list[Cluster] = []
+        self._written_clusters: list[RegisteredCluster] = []
         self.shared_files: set[str] = set()
         """The files of ApplicationSets, and those from which one generates several Applications."""
 
@@ -95,7 +95,7 @@ class Delivery:
         self._patch_files = patch_files
         objects = list(objects)
         current = without_archives(objects, self.repo.settings.path)
-        self._written_clusters = list(list_clusters(Build(current)))
+        self._written_clusters = list(list_clusters(RenderedFolder(current)))
         self.providers = [obj for obj in current if obj.kind == "ResourceSetInputProvider"]
         for obj in objects:
             if obj.kind == "ArtifactGenerator":
@@ -191,13 +191,13 @@ class Delivery:
         self._guesses = {}
         self._clusters = []
 
-    def node(self, obj: Obj) -> Node:
+    def node(self, obj: Obj) -> DeliveryNode:
         key = self.key_of(obj)
         if key not in self.nodes:
             self.nodes[key] = self.expand(obj)
         return self.nodes[key]
 
-    def expand(self, obj: Obj) -> Node:
+    def expand(self, obj: Obj) -> DeliveryNode:
         """Render an Argo CD or Flux object within the work limit, and find the further such objects that it deploys."""
         build = self.repo.build_within_budget(obj.file, obj.line, lambda: self._render(obj))
         missing = "; ".join(build.unknown)
@@ -208,10 +208,10 @@ class Delivery:
         if obj.kind == "ApplicationSet":
             files = Counter(child.file for child in build.objects)
             self.shared_files.update([obj.file, *(file for file, count in files.items() if count > 1)])
-            return Node(obj, Build(), build.objects, missing)
-        return Node(obj, build, deliveries(build.objects))
+            return DeliveryNode(obj, RenderedFolder(), build.objects, missing)
+        return DeliveryNode(obj, build, deliveries(build.objects))
 
-    def _render(self, obj: Obj) -> Build:
+    def _render(self, obj: Obj) -> RenderedFolder:
         if obj.kind == "ApplicationSet":
             clusters = (self._clusters or [OWN_CLUSTER]) if selects_clusters(obj) else []
             return self._generate(obj, clusters)
@@ -224,9 +224,9 @@ class Delivery:
         build.objects = flux.expanded(build.objects, self.providers, self.repo)
         return install_helm_charts(build, self.helm)
 
-    def _generate(self, obj: Obj, clusters: list[Cluster]) -> Build:
+    def _generate(self, obj: Obj, clusters: list[RegisteredCluster]) -> RenderedFolder:
         applications, missing = applicationset.Generator(obj, self.repo, self.own, clusters).applications()
-        return Build(applications, unknown=[missing] if missing else [])
+        return RenderedFolder(applications, unknown=[missing] if missing else [])
 
     def _flux_for(self, obj: Obj) -> Flux:
         """Return a Flux renderer that looks up sources and ConfigMaps from this object's point of view."""
@@ -234,7 +234,7 @@ class Delivery:
         renderer.find = partial(self.find, referrer=obj)
         return renderer
 
-    def _register(self, node: Node) -> None:
+    def _register(self, node: DeliveryNode) -> None:
         """Index the sources, ConfigMaps, Secrets and secret stores that a rendered Argo CD or Flux object deploys."""
         holders: _Index = {}
         destination = string(dotted(node.obj.spec, "destination.namespace"))
@@ -251,7 +251,7 @@ class Delivery:
         for child in node.children:
             self._built_with.setdefault(self.key_of(child), holders)
 
-    def walk(self, roots: Iterable[Obj]) -> list[Node]:
+    def walk(self, roots: Iterable[Obj]) -> list[DeliveryNode]:
         """Render the roots and all Argo CD and Flux objects that they lead to, and return them, parents first.
 
         Flux retries until a referenced object exists, so an object that was rendered too early is rendered again.
@@ -277,7 +277,7 @@ class Delivery:
             self.nodes.pop(key, None)
             del self._rendered_with[key]
 
-    def _find_own_cluster(self, sets: list[Obj]) -> list[Cluster]:
+    def _find_own_cluster(self, sets: list[Obj]) -> list[RegisteredCluster]:
         """Return the cluster of an Argo CD that manages itself: one of the sets deploys that cluster's Secret to it."""
         registered = {cluster.name for cluster in self._clusters}
         unregistered = [cluster for cluster in self._written_clusters if cluster.name not in registered]
@@ -289,9 +289,9 @@ class Delivery:
                     return own
         return []
 
-    def _walk_once(self, roots: list[Obj]) -> list[Node]:
+    def _walk_once(self, roots: list[Obj]) -> list[DeliveryNode]:
         queue = deque((root, "bootstrap") for root in roots)
-        seen: dict[bytes, Node] = {}
+        seen: dict[bytes, DeliveryNode] = {}
         postponed: deque[tuple[Obj, str]] = deque()  # until all others have registered their clusters
         has_looked_ahead = False
         while (queue or postponed) and len(seen) < MAX_NODES:

@@ -19,7 +19,7 @@ from kubefolio.facts.values import Body, dotted, mapping, string, strings
 from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStart
-from kubefolio.sources.gitops.files.repository import Build, Obj, Repo
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, Repo
 from kubefolio.sources.gitops.follow.argocd import set_values, sources_of
 from kubefolio.sources.gitops.render.images import split_image
 
@@ -132,7 +132,7 @@ def segments(path: str) -> list[tuple[str, str]]:
     return [("/".join(parts[:depth]), part) for depth, part in enumerate(parts)]
 
 
-def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]) -> dict[str, list[Body]]:
+def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], RenderedFolder]) -> dict[str, list[Body]]:
     """Return the layers of Helm values by environment for a hand-installed chart: `values-prod.yaml` for `prod`."""
     choices = parameters(repo, folder, render)
     files = list_values_files(repo, folder, set[str]().union(*choices.values()))
@@ -145,7 +145,9 @@ def of_chart(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]
     return values
 
 
-def _try_values(repo: Repo, folder: str, values: list[Body], render: Callable[[str, list[Body]], Build]) -> Build:
+def _try_values(
+    repo: Repo, folder: str, values: list[Body], render: Callable[[str, list[Body]], RenderedFolder]
+) -> RenderedFolder:
     """Render a chart with trial values, without reporting failed templates as problems of the repository."""
     before = set(repo.problems)
     built = render(folder, values)
@@ -174,7 +176,7 @@ def list_values_files(repo: Repo, folder: str, known: Container[str] = ()) -> di
     return {name: body for name, body in files.items() if name in certain | alternatives}
 
 
-def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], Build]) -> dict[str, set[str]]:
+def parameters(repo: Repo, folder: str, render: Callable[[str, list[Body]], RenderedFolder]) -> dict[str, set[str]]:
     """Map each value that a chart puts into file paths to its choices, as found in the repository.
 
     For `values-{{ .Values.env }}.yaml` with a file for `dev` and for `prod`, that's `{"env": {"dev", "prod"}}`.

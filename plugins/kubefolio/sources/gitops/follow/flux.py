@@ -20,11 +20,20 @@ from kubefolio.sources.gitops.files.checkout import OwnRepository, join
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.folders import is_retired_path
 from kubefolio.sources.gitops.files.remote_charts import Archive
-from kubefolio.sources.gitops.files.repository import FLUX_KUSTOMIZE, NO_INPUTS, NO_PATH, YAML, Build, Obj, Repo, chart
+from kubefolio.sources.gitops.files.repository import (
+    FLUX_KUSTOMIZE,
+    NO_INPUTS,
+    NO_PATH,
+    YAML,
+    Obj,
+    RenderedFolder,
+    Repo,
+    chart,
+)
 from kubefolio.sources.gitops.follow.flux_artifacts import artifact_folder
 from kubefolio.sources.gitops.follow.flux_variables import substituted
 from kubefolio.sources.gitops.render.gotemplate import TemplateLimitError, render
-from kubefolio.sources.gitops.render.helm import Helm, Release
+from kubefolio.sources.gitops.render.helm import Helm, ReleaseToRender
 from kubefolio.sources.gitops.render.kustomize import Kustomize
 from kubefolio.sources.gitops.render.template_functions import GoTemplateError
 from kubefolio.sources.gitops.render.uncertain import forget_versions
@@ -71,13 +80,13 @@ class Flux:
         self.applied: defaultdict[str, set[str]] = defaultdict(set)
         """The paths that Kustomizations apply from each OCI artifact or bucket, by the source's name."""
 
-    def build(self, obj: Obj) -> Build:
+    def build(self, obj: Obj) -> RenderedFolder:
         """Render a Kustomization at the revision that its source pins."""
         source = self.find(mapping(obj.spec.get("sourceRef")), obj.namespace)
         revision = _pinned_revision(source) if self.folder(obj) is not None else ""
         return self._at_revision(revision, lambda flux: flux.build_folder(obj))
 
-    def _at_revision(self, revision: str, render: Callable[[Flux], Build]) -> Build:
+    def _at_revision(self, revision: str, render: Callable[[Flux], RenderedFolder]) -> RenderedFolder:
         pinned = self.kustomize.at(revision)
         if pinned is None:
             build = render(self)
@@ -87,15 +96,15 @@ class Flux:
         flux.applied = self.applied
         return render(flux)
 
-    def build_folder(self, obj: Obj) -> Build:
+    def build_folder(self, obj: Obj) -> RenderedFolder:
         """Render a Flux Kustomization from this renderer's files, ignoring the revision that its source pins."""
         folder = self.folder(obj)
         if folder is None:
-            return Build(unknown=["its source is another repository"])
+            return RenderedFolder(unknown=["its source is another repository"])
         if folder not in self.repo.tree.folders:
             message = f"{NO_PATH}: Kustomization {obj.name}, {string(obj.spec.get('path'))}"
             self.repo.problem(obj.file, obj.line, "not-found", message)
-            return Build(unknown=[NO_PATH])
+            return RenderedFolder(unknown=[NO_PATH])
         if self.repo.kustomization(folder):
             build = self.kustomize.build_edited(folder, obj.file, _list_edits(obj))
         else:
@@ -142,9 +151,9 @@ class Flux:
         likely = [root for root, count in roots.items() if count >= needed and not is_retired_path(f"{root}/")]
         return min(likely, key=lambda root: (-roots[root], root.count("/"), root), default=None)
 
-    def generated(self, folder: str) -> Build:
+    def generated(self, folder: str) -> RenderedFolder:
         """Render a folder without a kustomization as Flux does: its manifests, and subfolders with a kustomization."""
-        build = Build(paths={folder or "."})
+        build = RenderedFolder(paths={folder or "."})
         rules = globs.ignore_rules(self.repo.text(".sourceignore"))
         built: list[str] = []
         for path in self.repo.tree.under(folder):
@@ -160,11 +169,11 @@ class Flux:
                 build.objects += self.repo.objects(path)
         return build
 
-    def overridden(self, obj: Obj, folder: str, build: Build) -> Build:
+    def overridden(self, obj: Obj, folder: str, build: RenderedFolder) -> RenderedFolder:
         """Apply a Flux Kustomization's patches, images, namespace and labels to the rendered objects."""
         return self.kustomize.apply_overrides(folder, obj.file, _list_edits(obj), build)
 
-    def substituted(self, obj: Obj, build: Build) -> Build:
+    def substituted(self, obj: Obj, build: RenderedFolder) -> RenderedFolder:
         """Substitute a Flux Kustomization's `postBuild` variables in the rendered objects."""
         post = mapping(obj.spec.get("postBuild"))
         if not post:
@@ -190,7 +199,7 @@ class Flux:
         secret = self.find(reference | {"kind": "ExternalSecret"}, namespace)
         return secret if secret and dotted(secret.spec, "target.name") in (None, secret.name) else None
 
-    def release(self, obj: Obj) -> Build:
+    def release(self, obj: Obj) -> RenderedFolder:
         """Render a HelmRelease, and apply its post-renderers."""
         source = self.chart_source(obj)
         build = self._at_revision(source.revision, lambda flux: flux.install(obj, source))
@@ -200,11 +209,11 @@ class Flux:
             build = self.kustomize.transform("", obj.file, edits, build)
         return build
 
-    def install(self, obj: Obj, source: ChartSource) -> Build:
+    def install(self, obj: Obj, source: ChartSource) -> RenderedFolder:
         """Render the chart of a HelmRelease with its values."""
-        build = Build()
+        build = RenderedFolder()
         values = self._read_values(obj, source, build)
-        release = Release(release_name(obj), destination(obj))
+        release = ReleaseToRender(release_name(obj), destination(obj))
         if source.folder is not None and source.folder in self.repo.charts:
             build.add(self.helm.install(source.folder, values, release))
             return build
@@ -215,7 +224,7 @@ class Flux:
             build.unknown.append("the source of its chart isn't in the repository")
         return build
 
-    def _read_values(self, obj: Obj, source: ChartSource, build: Build) -> Values:
+    def _read_values(self, obj: Obj, source: ChartSource, build: RenderedFolder) -> Values:
         """Merge `valuesFiles`, `valuesFrom` and `values`; an entry with a `targetPath` overrides them all."""
         values = Values()
         if source.values_files and source.folder is not None:
@@ -246,7 +255,7 @@ class Flux:
             values.set(target, parse_parameter(unquoted, is_text=unquoted != content))
         return values
 
-    def _read_reference(self, reference: Body, namespace: str, build: Build) -> str | None:
+    def _read_reference(self, reference: Body, namespace: str, build: RenderedFolder) -> str | None:
         """Return the text of a `valuesFrom` entry: `NOT_KEPT` if it can't be read, None if it may be left out."""
         holder = self.find(reference, namespace)
         if holder is None:
@@ -396,8 +405,8 @@ def expanded(objects: list[Obj], written: Iterable[Obj], repo: Repo) -> list[Obj
     return objects + generated
 
 
-def _build_set(obj: Obj, providers: list[Obj], repo: Repo) -> Build:
-    return repo.build_within_budget(obj.file, obj.line, lambda: Build(list(resources(obj, providers, repo))))
+def _build_set(obj: Obj, providers: list[Obj], repo: Repo) -> RenderedFolder:
+    return repo.build_within_budget(obj.file, obj.line, lambda: RenderedFolder(list(resources(obj, providers, repo))))
 
 
 def resources(obj: Obj, providers: list[Obj], repo: Repo) -> Iterator[Obj]:

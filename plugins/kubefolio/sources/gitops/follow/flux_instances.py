@@ -12,7 +12,7 @@ from functools import partial
 from kubefolio.facts.values import Body, dotted, mapping, string
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.folders import is_retired_path
-from kubefolio.sources.gitops.files.repository import Build, Obj, Repo
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, Repo
 from kubefolio.sources.gitops.follow.flux import BOOTSTRAPPED, instance_as_kustomization
 from kubefolio.sources.gitops.follow.flux_variables import fill
 from kubefolio.sources.gitops.render.kustomize import Kustomize
@@ -42,15 +42,15 @@ def list_synced(repo: Repo, kustomize: Kustomize | None = None) -> list[Obj]:
     return kustomizations
 
 
-def _fill_path(path: str, repo: Repo, kustomize: Kustomize) -> Build:
-    """Return a `Build` whose `paths` are `clusters/${NAME}` or the like, filled in with each value found in Git."""
+def _fill_path(path: str, repo: Repo, kustomize: Kustomize) -> RenderedFolder:
+    """Return a rendering whose `paths` are `clusters/${NAME}` or the like, filled in with each value found in Git."""
     paths = set()
     for obj in _list_current_objects(repo, kustomize):
         data = obj.body.get("data") if obj.kind == "ConfigMap" else dotted(obj.spec, "postBuild.substitute")
         variables = {name: string(value) for name, value in mapping(data).items() if name in path}
         if variables:
             paths.add(fill(path, variables, complete=False))
-    return Build(paths=paths)
+    return RenderedFolder(paths=paths)
 
 
 def _list_current_objects(repo: Repo, kustomize: Kustomize) -> Iterator[Obj]:

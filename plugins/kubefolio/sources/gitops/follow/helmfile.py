@@ -5,8 +5,8 @@ import re
 from collections.abc import Iterator
 
 from kubefolio.facts.values import Body, mappings, string
-from kubefolio.sources.gitops.files.repository import Build, Repo, UnrenderedChart, chart
-from kubefolio.sources.gitops.render.helm import Release
+from kubefolio.sources.gitops.files.repository import RenderedFolder, Repo, UnrenderedChart, chart
+from kubefolio.sources.gitops.render.helm import ReleaseToRender
 
 PATH = r"(^|/)helmfile[^/]*(/[^/]+)?\.(ya?ml|gotmpl)$"
 CONTENT = r"^(releases|helmfiles):"
@@ -20,7 +20,7 @@ def is_helmfile(repo: Repo, file: str) -> bool:
     return bool(re.search(PATH, file) and re.search(CONTENT, repo.text(file), re.MULTILINE))
 
 
-def list_releases(repo: Repo, file: str) -> Iterator[tuple[Release, Build]]:
+def list_releases(repo: Repo, file: str) -> Iterator[tuple[ReleaseToRender, RenderedFolder]]:
     """Yield each release that's installed and has a plain name, with its chart. A file that isn't YAML has none."""
     sections = [document.body for document in repo.documents(file)]
     urls: dict[str, str] = {}
@@ -28,17 +28,17 @@ def list_releases(repo: Repo, file: str) -> Iterator[tuple[Release, Build]]:
         urls |= {_read(item, "name"): _read(item, "url") for item in mappings(section.get("repositories"))}
     for section in sections:
         for item in mappings(section.get("releases")):
-            release = Release(_read(item, "name"), _read(item, "namespace"))
+            release = ReleaseToRender(_read(item, "name"), _read(item, "namespace"))
             if release.name and item.get("installed", True) is True and "condition" not in item:
                 yield release, _describe(item, release, urls, file)
 
 
-def _describe(item: Body, release: Release, urls: dict[str, str], file: str) -> Build:
+def _describe(item: Body, release: ReleaseToRender, urls: dict[str, str], file: str) -> RenderedFolder:
     repository, name = posixpath.split(_read(item, "chart"))
     url = repository if "://" in repository else urls.get(repository, "")
     unrendered = UnrenderedChart(name or release.name, release=release.name, namespace=release.namespace, file=file)
     charts = [chart(name, _read(item, "version"), url)] if url else []
-    return Build(charts=charts, paths={file}, unknown=[_NOT_EVALUATED], unrendered=[unrendered])
+    return RenderedFolder(charts=charts, paths={file}, unknown=[_NOT_EVALUATED], unrendered=[unrendered])
 
 
 def _read(item: Body, key: str) -> str:

@@ -5,20 +5,20 @@ from functools import partial
 
 from kubefolio.facts.values import mapping, string
 from kubefolio.sources.gitops.files.remote_charts import Archive
-from kubefolio.sources.gitops.files.repository import Build, Obj, chart
-from kubefolio.sources.gitops.render.helm import Helm, Release
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, chart
+from kubefolio.sources.gitops.render.helm import Helm, ReleaseToRender
 from kubefolio.sources.gitops.render.values import Values, parse_parameter
 
 _GROUP = "helm.cattle.io"
 
 
-def install_helm_charts(build: Build, helm: Helm) -> Build:
+def install_helm_charts(build: RenderedFolder, helm: Helm) -> RenderedFolder:
     """Return rendered objects with each k3s HelmChart replaced by what its chart installs."""
     releases = list(filter(_is_readable, build.objects))
     if not releases:
         return build
     configs = {(obj.namespace, obj.name): obj for obj in build.objects if obj.kind == "HelmChartConfig"}
-    installed = Build()
+    installed = RenderedFolder()
     installed.add(replace(build, objects=[obj for obj in build.objects if not _is_readable(obj)]))
     for obj in releases:
         install = partial(_install, obj, configs.get((obj.namespace, obj.name)), helm)
@@ -26,14 +26,14 @@ def install_helm_charts(build: Build, helm: Helm) -> Build:
     return installed
 
 
-def _install(obj: Obj, config: Obj | None, helm: Helm) -> Build:
+def _install(obj: Obj, config: Obj | None, helm: Helm) -> RenderedFolder:
     name = string(obj.spec.get("chart"))
     repository = string(obj.spec.get("repo"))
     if name.startswith("oci://"):
         repository, _, name = name.rpartition("/")
     archive = Archive(chart(name, obj.spec.get("version"), repository))
-    release = Release(obj.name, string(obj.spec.get("targetNamespace")) or obj.namespace)
-    build = Build(places=[release.namespace])
+    release = ReleaseToRender(obj.name, string(obj.spec.get("targetNamespace")) or obj.namespace)
+    build = RenderedFolder(places=[release.namespace])
     build.add(helm.install_remote(archive, _read_values(obj, config, build), release, obj.place))
     return build
 
@@ -46,7 +46,7 @@ def _is_readable(obj: Obj) -> bool:
     return name.startswith("oci://") or bool(name and obj.spec.get("repo") and "/" not in name)
 
 
-def _read_values(release: Obj, config: Obj | None, build: Build) -> Values:
+def _read_values(release: Obj, config: Obj | None, build: RenderedFolder) -> Values:
     """Merge a k3s HelmChart's values, then its HelmChartConfig's values, then the HelmChart's `set`."""
     values = Values()
     for obj in filter(None, (release, config)):

@@ -10,7 +10,7 @@ from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.values import dotted, string
 from kubefolio.sources.gitops.files.repository import Obj
 from kubefolio.sources.gitops.follow.argocd import sources_of
-from kubefolio.sources.gitops.follow.delivery import Delivery, Node, name_destination
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode, DeliveryTree, name_destination
 from kubefolio.sources.gitops.render.operated import describes_program
 
 
@@ -26,7 +26,7 @@ class _Applied(NamedTuple):
     """The paths that the manifest applies in turn, which a patch or a variable can make differ between copies."""
 
 
-def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]:
+def without_repeats(nodes: Sequence[DeliveryNode], delivery: DeliveryTree) -> Iterator[DeliveryNode]:
     """Yield the rendered Argo CD and Flux objects, parents first, each without the manifests that a child applies."""
     by_key = {delivery.key_of(node.obj): node for node in nodes}
     queue = deque(node for node in nodes if node.parent == "bootstrap")
@@ -44,7 +44,7 @@ def without_repeats(nodes: Sequence[Node], delivery: Delivery) -> Iterator[Node]
                 queue.append(replace(by_key[key], parent=f"{node.obj.kind}/{node.obj.name}"))
 
 
-def _leave_to(children: Sequence[Node], node: Node) -> Node:
+def _leave_to(children: Sequence[DeliveryNode], node: DeliveryNode) -> DeliveryNode:
     """Return a rendered Application or Kustomization without the manifests that these children also apply.
 
     If it applies its own manifest, that's dropped too, except for an Argo CD app-of-apps without workloads.

@@ -34,15 +34,15 @@ from kubefolio.facts.stages import HOMES
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, strings
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.folders import is_retired_path, is_trial_path, is_within, list_parents
-from kubefolio.sources.gitops.files.repository import ARGO, YAML, Build, Obj, Repo
+from kubefolio.sources.gitops.files.repository import ARGO, YAML, Obj, RenderedFolder, Repo
 from kubefolio.sources.gitops.follow import environments
 from kubefolio.sources.gitops.follow.argocd import sources_of
-from kubefolio.sources.gitops.follow.delivery import Delivery, Node, deliveries, name_destination
+from kubefolio.sources.gitops.follow.delivery import DeliveryNode, DeliveryTree, deliveries, name_destination
 from kubefolio.sources.gitops.follow.environments import TEMPORARY, Start
 from kubefolio.sources.gitops.follow.flux import BOOTSTRAPPED
 from kubefolio.sources.gitops.follow.flux_instances import list_synced
 from kubefolio.sources.gitops.render.conventions import APPLICATION_CHARTS
-from kubefolio.sources.gitops.render.helm import Release, embedded_objects
+from kubefolio.sources.gitops.render.helm import ReleaseToRender, embedded_objects
 from kubefolio.support.go_yaml import Plain
 
 
@@ -67,8 +67,8 @@ def _find_pointers(written: list[Obj]) -> set[tuple[str, int]]:
 
     The path is either the Kustomization's own folder with nothing else to deploy, or a folder with Flux's bootstrap.
     """
-    paths: dict[Place, str | None] = {}
-    own_folders: dict[Place, str | None] = {}
+    paths: dict[FileAndLine, str | None] = {}
+    own_folders: dict[FileAndLine, str | None] = {}
     with_contents: set[str] = set()
     with_bootstrap: set[str] = set()
     for obj in written:
@@ -119,13 +119,13 @@ _WRITTEN_BY_ARGO = frozenset({"reconciledAt", "history", "operationState", "cond
 _ARGO_CHARTS = (*APPLICATION_CHARTS, "argo-cd")
 """Charts that make Applications from their values."""
 
-Place = tuple[str, int]
+FileAndLine = tuple[str, int]
 
 
-class Reach(NamedTuple):
+class RootReach(NamedTuple):
     """The Argo CD and Flux objects (by file and line) and the paths that one possible root leads to."""
 
-    places: set[Place]
+    places: set[FileAndLine]
     paths: set[str]
 
 
@@ -192,9 +192,9 @@ def _find_cluster_folder(path: str) -> str:
     return ""
 
 
-def _read_values_file(file: str, values: Body) -> Build:
+def _read_values_file(file: str, values: Body) -> RenderedFolder:
     chart = "argo-cd" if "server" in values else "argocd-apps"
-    return Build(embedded_objects(chart, [values], file, 1))
+    return RenderedFolder(embedded_objects(chart, [values], file, 1))
 
 
 def _find_child_folders(by_folder: dict[str, list[Start]]) -> set[str | None]:
@@ -217,7 +217,7 @@ def _identify_in(environment: str, obj: Obj) -> tuple[str, ...]:
 class Roots:
     """Finds the roots: the Argo CD and Flux objects that were applied by hand, and that deploy everything else."""
 
-    def __init__(self, repo: Repo, delivery: Delivery, written: list[Obj]) -> None:
+    def __init__(self, repo: Repo, delivery: DeliveryTree, written: list[Obj]) -> None:
         self.repo = repo
         self.delivery = delivery
         self._bootstrapped_clusters: set[str] = set()
@@ -228,11 +228,11 @@ class Roots:
         self.patch_files = self.fragments()
         self.written = [obj for obj in deliveries(written) if obj.file not in self.patch_files and is_complete(obj)]
         self._instances = {obj.place for obj in written if obj.kind == "FluxInstance"}
-        self.reaches: dict[Place, Reach] = {}
-        self.bootstraps: set[Place] = set()
-        self.picked: dict[tuple[str, ...], dict[str, set[Place]]] = {}
+        self.reaches: dict[FileAndLine, RootReach] = {}
+        self.bootstraps: set[FileAndLine] = set()
+        self.picked: dict[tuple[str, ...], dict[str, set[FileAndLine]]] = {}
         """For each group of sibling Argo CD or Flux objects, which of them each kustomization includes."""
-        self.held: dict[Place, list[tuple[str, Obj]]] | None = None
+        self.held: dict[FileAndLine, list[tuple[str, Obj]]] | None = None
 
     def fragments(self) -> set[str]:
         """Return the files that kustomizations use as patches, and note the resources that they comment out."""
@@ -267,7 +267,7 @@ class Roots:
             return self.installed(target)
         return [Start(obj, obj.file) for obj in deliveries(self.delivery.flux.generated(target).objects)]
 
-    def find_applied(self, paths: Iterable[str], nodes: Iterable[Node]) -> list[Start]:
+    def find_applied(self, paths: Iterable[str], nodes: Iterable[DeliveryNode]) -> list[Start]:
         """Return the further roots in files and folders that are applied by hand, given what's deployed already."""
         followed = {node.obj.place for node in nodes}
         starts = [start for path in paths for start in self.entry(path) or ()]
@@ -292,8 +292,8 @@ class Roots:
             self.delivery.nodes.clear()
         return [Start(obj, place, environment) for obj in rendered]
 
-    def rendered(self, folder: str, values: list[Body]) -> Build:
-        return self.delivery.helm.render(folder, values, Release(posixpath.basename(folder), "argocd"))
+    def rendered(self, folder: str, values: list[Body]) -> RenderedFolder:
+        return self.delivery.helm.render(folder, values, ReleaseToRender(posixpath.basename(folder), "argocd"))
 
     def find(self) -> list[Start]:
         """Return the Argo CD and Flux objects in the whole repository that must have been applied by hand."""
@@ -305,7 +305,7 @@ class Roots:
 
         # A root is a candidate that no other deploys, and that isn't retired, as by being commented out.
         # A place is a file and a line. A chart may render it several times: in a loop, or for each environment.
-        by_place: dict[Place, list[Obj]] = {}
+        by_place: dict[FileAndLine, list[Obj]] = {}
         for obj in candidates.objects:
             by_place.setdefault(obj.place, []).append(obj)
         self.reaches = {place: self.reach(objects) for place, objects in by_place.items()}
@@ -326,7 +326,7 @@ class Roots:
         old_copies = self._find_old_copies(starts)
         return [start for start in starts if start.obj.place not in old_copies]
 
-    def _find_old_copies(self, starts: list[Start]) -> set[Place]:
+    def _find_old_copies(self, starts: list[Start]) -> set[FileAndLine]:
         """Return the loose Applications of step 9."""
         loose = defaultdict[tuple[str, str], list[Obj]](list)
         managed: set[tuple[str, ...]] = set()
@@ -337,7 +337,7 @@ class Roots:
             managed.update(_identify_in(start.environment, child) for child in children)
             if not children:
                 loose[start.environment, posixpath.dirname(start.obj.file)].append(start.obj)
-        old_copies: set[Place] = set()
+        old_copies: set[FileAndLine] = set()
         for (environment, _), applications in loose.items():
             copies = [obj for obj in applications if _identify_in(environment, obj) in managed]
             if len(copies) > 1 and len(copies) > len(applications) - len(copies):
@@ -379,7 +379,7 @@ class Roots:
         for obj in bootstraps:
             self._awaited.update(string(item.get("name")) for item in mappings(obj.spec.get("dependsOn")))
 
-    def _find_unapplied_syncs(self, tops: list[Obj], kept: list[Place]) -> set[str | None]:
+    def _find_unapplied_syncs(self, tops: list[Obj], kept: list[FileAndLine]) -> set[str | None]:
         """Return the folders that a FluxInstance syncs but no root in `kept` applies; each is another cluster's."""
         instances = [obj for obj in tops if obj.place in self._instances and not self._is_commented_out(obj)]
         if not instances or not self.bootstraps:
@@ -404,8 +404,8 @@ class Roots:
             return False
         return dotted(obj.spec, "sourceRef.kind") != "GitRepository" or self.delivery.flux.folder(obj) is not None
 
-    def reach(self, objects: Iterable[Obj]) -> Reach:
-        reached = Reach(set(), set())
+    def reach(self, objects: Iterable[Obj]) -> RootReach:
+        reached = RootReach(set(), set())
         queue = list(objects)
         self.delivery.start_from(queue)
         seen: set[bytes] = set()
@@ -421,11 +421,11 @@ class Roots:
 
     def topmost(self, starts: list[Obj]) -> list[Obj]:
         """Return the Argo CD and Flux objects that no other of these deploys; of a cycle, the first."""
-        leading: dict[Place, list[Obj]] = {}
+        leading: dict[FileAndLine, list[Obj]] = {}
         for other in starts:
             for place in self.reaches[other.place].places - {other.place}:
                 leading.setdefault(place, []).append(other)
-        by_place: dict[Place, Obj] = {}
+        by_place: dict[FileAndLine, Obj] = {}
         for obj in starts:
             own = self.reaches[obj.place].places
             others = leading.get(obj.place, [])
@@ -507,7 +507,7 @@ class Roots:
         others = set().union(*selections) - gathered
         return obj.file in others and len(gathered) > len(others)
 
-    def as_applied(self, place: Place, written: list[Obj]) -> list[Start]:
+    def as_applied(self, place: FileAndLine, written: list[Obj]) -> list[Start]:
         """Return the root objects at a file and line, with the edits of any kustomizations that include them."""
         holding = self.holders().get(place, [])
         inner = {
@@ -517,7 +517,7 @@ class Roots:
             Start(obj, obj.file) for obj in written
         ]
 
-    def holders(self) -> dict[Place, list[tuple[str, Obj]]]:
+    def holders(self) -> dict[FileAndLine, list[tuple[str, Obj]]]:
         """Return the kustomizations that include each Argo CD or Flux object, with the object as they render it."""
         if self.held is None:
             self.held = {}
@@ -583,6 +583,6 @@ class Roots:
         return starts
 
 
-def find_retired(written: list[Obj], nodes: list[Node]) -> list[Obj]:
+def find_retired(written: list[Obj], nodes: list[DeliveryNode]) -> list[Obj]:
     places = {node.obj.place for node in nodes} | {child.place for node in nodes for child in node.children}
     return [obj for obj in written if obj.place not in places and mapping(obj.body.get("metadata"))]

@@ -8,7 +8,7 @@ from kubefolio.facts.image import is_image_of
 from kubefolio.facts.software import find_known, plain
 from kubefolio.facts.values import mappings, string
 from kubefolio.sources.gitops.files.budget import spend_on_values
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.images import find_in_values, pod_specs, read_image
 from kubefolio.sources.gitops.render.operated import find_operator, name_operated_image, read_own_pod
 
@@ -22,7 +22,7 @@ _OWN_IMAGE_KEY = re.compile(
 _VERSION = re.compile(r"v?\d[\w.+-]*")
 
 
-class Container(NamedTuple):
+class DeclaredContainer(NamedTuple):
     """A container's image and name, with the name of its workload."""
 
     image: str
@@ -31,7 +31,7 @@ class Container(NamedTuple):
     is_job: bool = False
 
 
-def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[Container]:
+def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[DeclaredContainer]:
     """Return the containers of the objects of these kinds, without hooks."""
     containers = []
     for obj in objects:
@@ -41,20 +41,24 @@ def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[Conta
         for spec in pod_specs(obj):
             for container in mappings(spec.get("containers")):
                 image = read_image(container.get("image"))
-                containers.append(Container(image, obj.name, string(container.get("name")), obj.kind in SHORT_LIVED))
+                containers.append(
+                    DeclaredContainer(image, obj.name, string(container.get("name")), obj.kind in SHORT_LIVED)
+                )
     return containers
 
 
-def has_lasting_workloads(build: Build) -> bool:
+def has_lasting_workloads(build: RenderedFolder) -> bool:
     """Return whether rendered manifests have a long-running workload, such as a Deployment, that is no hook."""
     return bool(list_containers(build.objects, LONG_RUNNING))
 
 
-def list_operated_containers(objects: Sequence[Obj]) -> list[Container]:
+def list_operated_containers(objects: Sequence[Obj]) -> list[DeclaredContainer]:
     """Return the containers that known operators run, and those in the pod templates of custom resources."""
-    operated = [Container(read_image(name_operated_image(obj)), obj.name) for obj in objects if find_operator(obj)]
+    operated = [
+        DeclaredContainer(read_image(name_operated_image(obj)), obj.name) for obj in objects if find_operator(obj)
+    ]
     custom_kinds = frozenset(obj.kind for obj in objects if read_own_pod(obj)) - LONG_RUNNING
-    told = [Container(image, obj.name) for obj in objects for image in _list_product_images(obj)]
+    told = [DeclaredContainer(image, obj.name) for obj in objects for image in _list_product_images(obj)]
     return operated + told + list_containers(objects, custom_kinds)
 
 

@@ -23,14 +23,14 @@ from kubefolio.sources.gitops.files.budget import (
 )
 from kubefolio.sources.gitops.files.checkout import join
 from kubefolio.sources.gitops.files.documents import cut, is_list, is_object
-from kubefolio.sources.gitops.files.remote_charts import PINNED, Archive, Manifest, Request, hash_inputs
+from kubefolio.sources.gitops.files.remote_charts import PINNED, Archive, RenderedManifest, Request, hash_inputs
 from kubefolio.sources.gitops.files.repository import (
     AT_LIMIT,
     NOT_RENDERED,
     WORK_PER_OBJECT,
     YAML,
-    Build,
     Obj,
+    RenderedFolder,
     Repo,
     UnrenderedChart,
     ValueImage,
@@ -129,7 +129,7 @@ MAX_RENDERED = 5_000
 """The most local charts to render in one run; a chart that's rendered twice counts twice."""
 
 
-class Release(NamedTuple):
+class ReleaseToRender(NamedTuple):
     """A Helm release's name and namespace, and the Kubernetes version and APIs to render it for."""
 
     name: str
@@ -139,7 +139,7 @@ class Release(NamedTuple):
     """The API versions that the cluster has, for `.Capabilities`; empty if they aren't known."""
 
     @classmethod
-    def configured(cls, options: Body, name: str, namespace: str) -> Release:
+    def configured(cls, options: Body, name: str, namespace: str) -> ReleaseToRender:
         """Return the release that an Argo CD `helm` section or a kustomize `helmCharts` entry describes."""
         return cls(
             string(options.get("releaseName")) or name,
@@ -149,12 +149,12 @@ class Release(NamedTuple):
         )
 
 
-class Chart(NamedTuple):
+class LoadedChart(NamedTuple):
     folder: str
     path: str
     """The chart's path in template names, such as `web/charts/db`."""
     values: Body
-    parts: list[Chart]
+    parts: list[LoadedChart]
     """The chart's dependencies that are in the repository."""
 
 
@@ -169,21 +169,23 @@ class Helm:
         self._over_limit: dict[str, TemplateLimitError] = {}
         """The templates that hit a limit, by path, so that they aren't tried again for the next application."""
 
-    def render(self, folder: str, values: list[Body], release: Release) -> Build:
+    def render(self, folder: str, values: list[Body], release: ReleaseToRender) -> RenderedFolder:
         """Render a chart with its dependencies; a template that fails is skipped."""
         file = posixpath.join(folder, "Chart.yaml")
         return self.repo.build_within_budget(file, 0, lambda: self._render(folder, values, release))
 
-    def install(self, folder: str, values: Values, release: Release) -> Build:
+    def install(self, folder: str, values: Values, release: ReleaseToRender) -> RenderedFolder:
         """Render a chart in the repository, and drop the image tags that an unreadable values file may override."""
         build = self.render(folder, [values.known], release)
         if values.certain is not None:
             forget_tags(build, values.certain)
         return build
 
-    def install_remote(self, archive: Archive, values: Values, release: Release, place: tuple[str, int]) -> Build:
+    def install_remote(
+        self, archive: Archive, values: Values, release: ReleaseToRender, place: tuple[str, int]
+    ) -> RenderedFolder:
         """Return a remote chart's manifests if Helm has rendered them, else a build with just chart and values."""
-        build = Build(charts=[archive.chart])
+        build = RenderedFolder(charts=[archive.chart])
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build) if values.are_valid else None
         name = posixpath.basename(archive.chart.name)
         self._add_unrendered(build, name, values.known, version=archive.chart.version)
@@ -196,7 +198,9 @@ class Helm:
             forget_tags(build, values.certain)
         return build
 
-    def _add_unrendered(self, build: Build, name: str, values: Body, alias: str = "", version: str = "") -> None:
+    def _add_unrendered(
+        self, build: RenderedFolder, name: str, values: Body, alias: str = "", version: str = ""
+    ) -> None:
         values = conventions.parse_extra_objects(values)
         spend_on_values(values)
         build.values.append(values)
@@ -204,8 +208,13 @@ class Helm:
         build.unrendered.append(UnrenderedChart(name, images, values, alias=alias, version=version))
 
     def _find_rendered(
-        self, archives: dict[str, Archive], files: dict[str, bytes], values: Body, release: Release, build: Build
-    ) -> list[Manifest] | None:
+        self,
+        archives: dict[str, Archive],
+        files: dict[str, bytes],
+        values: Body,
+        release: ReleaseToRender,
+        build: RenderedFolder,
+    ) -> list[RenderedManifest] | None:
         if self.repo.remote_charts is None:
             return None
         spend_on_values(values)
@@ -217,17 +226,17 @@ class Helm:
             return None
         return manifests
 
-    def _render(self, folder: str, values: list[Body], release: Release) -> Build:
+    def _render(self, folder: str, values: list[Body], release: ReleaseToRender) -> RenderedFolder:
         metadata = self.metadata(folder)
         name = string(metadata.get("name")) or posixpath.basename(folder)
-        build = Build(local_charts=[remote_chart(name, metadata.get("version"), "")])
+        build = RenderedFolder(local_charts=[remote_chart(name, metadata.get("version"), "")])
         chart = self.load(folder, name, values, build)
         if build.charts and self.repo.remote_charts:
             objects = self._render_by_helm(folder, Values.of(values).known, release, build)
             if objects is not None:
                 _set_release(build, release, posixpath.join(folder, "values.yaml"))
                 return _as_rendered(build, objects)
-        printed = Build()
+        printed = RenderedFolder()
         library = Library(self.parsed)
         for dependency in build.charts:
             library.parse(conventions.define_helpers(dependency.name))
@@ -242,7 +251,9 @@ class Helm:
         _set_release(build, release, posixpath.join(folder, "values.yaml"))
         return build
 
-    def _render_by_helm(self, folder: str, values: Body, release: Release, build: Build) -> list[Obj] | None:
+    def _render_by_helm(
+        self, folder: str, values: Body, release: ReleaseToRender, build: RenderedFolder
+    ) -> list[Obj] | None:
         """Return the objects that Helm rendered for a local chart with remote dependencies; None if it hasn't."""
         files: dict[str, bytes] = {}
         archives: dict[str, Archive] = {}
@@ -274,13 +285,13 @@ class Helm:
     def metadata(self, folder: str) -> Body:
         return self.repo.value(posixpath.join(folder, "Chart.yaml"))
 
-    def load(self, folder: str, path: str, given: list[Body], build: Build) -> Chart:
+    def load(self, folder: str, path: str, given: list[Body], build: RenderedFolder) -> LoadedChart:
         """Load a local chart with its values and local dependencies, and record its remote dependencies in `build`."""
         build.paths.add(folder or ".")
         defaults = self.repo.value(posixpath.join(folder, "values.yaml"))
         overrides = Values.of(given).known
         values = map_strings(under(defaults, [overrides]), str)  # a copy, which templates may change
-        chart = Chart(folder, path, values, [])
+        chart = LoadedChart(folder, path, values, [])
         self.rendered += 1
         if self.rendered > MAX_RENDERED:
             self.repo.problem(folder, 0, "limit", f"more than {MAX_RENDERED} charts. The rest is left out")
@@ -329,13 +340,13 @@ class Helm:
         chart_folder = join(folder, repository.removeprefix("file://"))
         return chart_folder if chart_folder in self.repo.charts else None
 
-    def templates(self, chart: Chart) -> list[tuple[str, str]]:
+    def templates(self, chart: LoadedChart) -> list[tuple[str, str]]:
         rules = globs.ignore_rules(self.repo.text(posixpath.join(chart.folder, ".helmignore")))
         paths = self.repo.tree.under(posixpath.join(chart.folder, "templates"))
         names = [(path, posixpath.relpath(path, chart.folder or ".")) for path in paths]
         return [(path, f"{chart.path}/{name}") for path, name in names if not globs.ignored(name, rules)]
 
-    def learn(self, chart: Chart, library: Library, build: Build) -> None:
+    def learn(self, chart: LoadedChart, library: Library, build: RenderedFolder) -> None:
         """Parse a chart's and its dependencies' templates.
 
         For a name defined twice, the parent wins, then the first file.
@@ -348,7 +359,9 @@ class Helm:
             except GoTemplateError as error:
                 self.unreadable(path, error, build)
 
-    def print_chart(self, chart: Chart, library: Library, release: Release, build: Build) -> None:
+    def print_chart(
+        self, chart: LoadedChart, library: Library, release: ReleaseToRender, build: RenderedFolder
+    ) -> None:
         """Render a chart's templates in Helm's order, deepest and last first, since templates can change the values."""
         pending = {}
         for part, context in _with_parts(chart, self.context(chart, release)):
@@ -358,7 +371,7 @@ class Helm:
                 is_manifest = path.endswith(TEMPLATES) and not posixpath.basename(path).startswith("_")
                 if is_manifest and name in library.defined:
                     pending[name] = (path, context, f"{part.path}/templates")
-        printed = {name: Build() for name in pending}
+        printed = {name: RenderedFolder() for name in pending}
         for name in sorted(pending, key=lambda name: (name.count("/"), name), reverse=True):
             path, context, base_path = pending[name]
             context["Template"] = {"Name": name, "BasePath": base_path}
@@ -366,7 +379,7 @@ class Helm:
         for result in printed.values():
             build.add(result)
 
-    def template(self, path: str, context: Body, library: Library, build: Build) -> None:
+    def template(self, path: str, context: Body, library: Library, build: RenderedFolder) -> None:
         if path in self._over_limit:
             self.unreadable(path, self._over_limit[path], build)
             return
@@ -402,7 +415,7 @@ class Helm:
         spend(len(self._objects_by_digest[digest]) * WORK_PER_OBJECT)
         return self._objects_by_digest[digest]
 
-    def unreadable(self, path: str, error: GoTemplateError, build: Build) -> None:
+    def unreadable(self, path: str, error: GoTemplateError, build: RenderedFolder) -> None:
         message = f"{NOT_RENDERED}: {error}"
         if isinstance(error, TemplateLimitError):
             self._over_limit[path] = TemplateLimitError(str(error))  # without the traceback, which holds its values
@@ -411,7 +424,7 @@ class Helm:
             self.repo.problem(path, 0, "template", message)
         build.unknown.append(f"{message}, in {path}")
 
-    def context(self, chart: Chart, release: Release) -> Body:
+    def context(self, chart: LoadedChart, release: ReleaseToRender) -> Body:
         """Return Helm's built-in objects for a chart's templates, such as `.Values`, `.Release` and `.Files`."""
         metadata = self.metadata(chart.folder) | {"name": posixpath.basename(chart.path)}
         fields = {key[:1].upper() + key[1:]: value for key, value in metadata.items()}
@@ -441,7 +454,7 @@ def _with_locked_version(dependency: Body, locked: list[Body]) -> Body:
     return dependency | {"version": versions.pop()}
 
 
-def _import_values(dependency: Body, part: Chart, values: Body) -> None:
+def _import_values(dependency: Body, part: LoadedChart, values: Body) -> None:
     """Copy what a dependency's `import-values` names into the parent's values, where the parent sets nothing."""
     for entry in sequence(dependency.get("import-values")):
         paths = entry if isinstance(entry, dict) else {"child": f"exports.{string(entry)}"}
@@ -461,25 +474,27 @@ def _list_images(values: Body) -> tuple[ValueImage, ...]:
     return tuple(find_in_values(values))
 
 
-def _set_release(build: Build, release: Release, file: str) -> None:
+def _set_release(build: RenderedFolder, release: ReleaseToRender, file: str) -> None:
     build.unrendered = [
         replace(chart, release=release.name, namespace=release.namespace, file=file) for chart in build.unrendered
     ]
 
 
-def _as_rendered(build: Build, objects: list[Obj]) -> Build:
+def _as_rendered(build: RenderedFolder, objects: list[Obj]) -> RenderedFolder:
     """Return a build with the objects that Helm rendered in place of the guesses from its values."""
-    return Build(objects, build.charts, paths=build.paths, local_charts=build.local_charts, rendered=build.unrendered)
+    return RenderedFolder(
+        objects, build.charts, paths=build.paths, local_charts=build.local_charts, rendered=build.unrendered
+    )
 
 
-def _with_parts(chart: Chart, context: Body) -> Iterator[tuple[Chart, Body]]:
+def _with_parts(chart: LoadedChart, context: Body) -> Iterator[tuple[LoadedChart, Body]]:
     """Yield a chart and its local dependencies, each with the built-in objects of its templates."""
     yield chart, context
     for part in chart.parts:
         yield from _with_parts(part, context["Subcharts"][posixpath.basename(part.path)])
 
 
-def _describe_capabilities(release: Release) -> Body:
+def _describe_capabilities(release: ReleaseToRender) -> Body:
     version = release.kube_version.removeprefix("v")
     major, _, rest = version.partition(".")
     numbers = {"Major": major, "Minor": rest.partition(".")[0]}

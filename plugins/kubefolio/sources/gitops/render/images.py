@@ -10,7 +10,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.kinship import is_same_name, is_similar_name
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string, text
 from kubefolio.sources.gitops.files.budget import spend, spend_on_values
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart, ValueImage
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.operated import name_operated_image, read_own_pod
 from kubefolio.support.go_yaml import Plain
 
@@ -78,7 +78,7 @@ def of_objects(objects: Iterable[Obj]) -> set[Untrusted]:
     return {Untrusted(image) for image in images if image}
 
 
-def of_build(build: Build) -> set[Untrusted]:
+def of_build(build: RenderedFolder) -> set[Untrusted]:
     """Return the images in manifests, and those that values pin for charts that weren't rendered."""
     return of_objects(build.objects).union(*(list_pinned(chart.images) for chart in build.unrendered))
 
@@ -158,7 +158,7 @@ def compose(values: Body) -> str:
     return min(list_pinned([image] if image else []), default="")
 
 
-def change_images(build: Build, change_image: Change) -> None:
+def change_images(build: RenderedFolder, change_image: Change) -> None:
     """Apply `change_image` to each image in rendered containers, and in the values of unrendered charts."""
     spend_on_values(*(obj.body for obj in build.objects))
     build.objects = [obj.with_body(_change_containers(obj.body, change_image)) for obj in build.objects]
@@ -193,7 +193,7 @@ def _change_field(value: Plain, keys: Sequence[str], change_image: Change) -> Pl
     return value | {keys[0]: _change_field(value[keys[0]], keys[1:], change_image)}
 
 
-def apply_rules(build: Build, rules: list[Body], fields: list[Body]) -> None:
+def apply_rules(build: RenderedFolder, rules: list[Body], fields: list[Body]) -> None:
     """Apply a kustomization's `images` to all containers, and to the further fields that it configures."""
     change_image = partial(_follow_rules, rules)
     build.unrendered = [_name_main_image(chart, rules) for chart in build.unrendered]
@@ -244,7 +244,7 @@ def _follow_rules(rules: list[Body], image: str) -> str:
 
 def replaced(objects: list[Obj], rules: list[Body]) -> list[Obj]:
     """Return the objects with a kustomization's `images` rules applied."""
-    build = Build(objects)
+    build = RenderedFolder(objects)
     apply_rules(build, rules, [])
     return build.objects
 

@@ -21,11 +21,11 @@ from kubefolio.sources.gitops.files.budget import (
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.remote_charts import Archive
-from kubefolio.sources.gitops.files.repository import NO_RESOURCE, Build, Obj, Repo, chart
+from kubefolio.sources.gitops.files.repository import NO_RESOURCE, Obj, RenderedFolder, Repo, chart
 from kubefolio.sources.gitops.files.submodules import locate_in_submodule
 from kubefolio.sources.gitops.render import patches
 from kubefolio.sources.gitops.render.field_specs import OPTIONS, edit_fields, set_replicas
-from kubefolio.sources.gitops.render.helm import Helm, Release
+from kubefolio.sources.gitops.render.helm import Helm, ReleaseToRender
 from kubefolio.sources.gitops.render.images import apply_rules
 from kubefolio.sources.gitops.render.name_references import follow_renamed, list_references
 from kubefolio.sources.gitops.render.remote_bases import describe_remote_base, drop_vague_outlines, outline_patched
@@ -56,7 +56,7 @@ class Kustomize:
         self.helm = helm
         self._own = own
         self._by_repo = {repo: self}
-        self.built: dict[str, Build] = {}
+        self.built: dict[str, RenderedFolder] = {}
         self.building: set[str] = set()
 
     def at(self, revision: str) -> Kustomize | None:
@@ -68,9 +68,9 @@ class Kustomize:
             self._by_repo[repo] = Kustomize(repo, Helm(repo))
         return self._by_repo[repo]
 
-    def build_edited(self, folder: str, file: str, edits: Body) -> Build:
+    def build_edited(self, folder: str, file: str, edits: Body) -> RenderedFolder:
         """Build a kustomization with the edits, like `images`, of the Application or Flux Kustomization in `file`."""
-        build = Build()
+        build = RenderedFolder()
         if any(edits.get(key) for key in EDITED):
             build = self.overlay(folder, build, (), edits)
         else:
@@ -78,22 +78,26 @@ class Kustomize:
         metadata = {key: edits.get(key) for key in ("namespace", "commonLabels", "commonAnnotations")}
         return self.transform(folder, file, metadata, build)
 
-    def build(self, folder: str) -> Build:
+    def build(self, folder: str) -> RenderedFolder:
         """Build a folder like `kustomize build`, without remote resources."""
         if folder in self.building or len(self.building) > MAX_DEPTH:
             file = self.repo.kustomization(folder) or folder
             self.repo.problem(file, 0, "broken", "includes itself, or is nested too deep")
-            return Build()
+            return RenderedFolder()
         if folder not in self.built:
             self.building.add(folder)
             file = self.repo.kustomization(folder) or folder
             try:
-                self.built[folder] = self.repo.build_within_budget(file, 0, lambda: self.overlay(folder, Build(), ()))
+                self.built[folder] = self.repo.build_within_budget(
+                    file, 0, lambda: self.overlay(folder, RenderedFolder(), ())
+                )
             finally:
                 self.building.discard(folder)
         return self.built[folder]
 
-    def overlay(self, folder: str, base: Build, stack: tuple[str, ...], edits: Body | None = None) -> Build:
+    def overlay(
+        self, folder: str, base: RenderedFolder, stack: tuple[str, ...], edits: Body | None = None
+    ) -> RenderedFolder:
         file = self.repo.kustomization(folder)
         if file is None or folder in stack or len(stack) > MAX_DEPTH:
             reason = "has no kustomization file" if file is None else "includes itself"
@@ -105,7 +109,7 @@ class Kustomize:
             spec = edit_kustomization(spec, edits)
         spend(WORK_PER_OVERLAY)
         spend_on_values(spec)
-        build = Build()
+        build = RenderedFolder()
         build.add(base)
         build.paths |= {folder or ".", file}
         for entry in [*strings(spec.get("resources")), *strings(spec.get("bases"))]:
@@ -114,7 +118,9 @@ class Kustomize:
         build = self.add_components(folder, file, spec, build, (*stack, folder))
         return self.transform(folder, file, spec, build)
 
-    def add_components(self, folder: str, file: str, spec: Body, build: Build, stack: tuple[str, ...]) -> Build:
+    def add_components(
+        self, folder: str, file: str, spec: Body, build: RenderedFolder, stack: tuple[str, ...]
+    ) -> RenderedFolder:
         for entry in strings(spec.get("components")):
             target = self.repo.tree.folder(folder, entry)
             if target is None:
@@ -123,12 +129,12 @@ class Kustomize:
                 build = self.overlay(target, build, stack)
         return build
 
-    def apply_overrides(self, folder: str, file: str, spec: Body, build: Build) -> Build:
+    def apply_overrides(self, folder: str, file: str, spec: Body, build: RenderedFolder) -> RenderedFolder:
         """Return a build with the overrides of an Application or Flux Kustomization, like `images`, applied."""
         return self.transform(folder, file, spec, self.add_components(folder, file, spec, build, (folder,)))
 
-    def resource(self, folder: str, file: str, entry: str, stack: tuple[str, ...]) -> Build:
-        build = Build()
+    def resource(self, folder: str, file: str, entry: str, stack: tuple[str, ...]) -> RenderedFolder:
+        build = RenderedFolder()
         if file_of := self.repo.tree.file(folder, entry):
             build.objects += self.repo.objects(file_of)
             build.paths.add(file_of)
@@ -142,7 +148,7 @@ class Kustomize:
             self.elsewhere(file, entry, build)
         return build
 
-    def _build_own_base(self, url: str) -> Build | None:
+    def _build_own_base(self, url: str) -> RenderedFolder | None:
         """Build a remote base whose URL points to this repository; None for another, or an unreadable revision."""
         folder = self._own.find_base(url) if self._own else None
         if folder is None:
@@ -151,7 +157,7 @@ class Kustomize:
         builder = self.at(options.get("ref") or options.get("version") or "HEAD")
         return builder.build(folder) if builder and builder.repo.kustomization(folder) else None
 
-    def elsewhere(self, file: str, entry: str, build: Build) -> None:
+    def elsewhere(self, file: str, entry: str, build: RenderedFolder) -> None:
         entry = locate_in_submodule(self.repo, file, entry) or entry
         if REMOTE.search(entry):
             shown = repository_path(entry)
@@ -163,7 +169,7 @@ class Kustomize:
         elif not entry.endswith((".enc.yaml", ".sops.yaml")):
             self.repo.problem(file, 0, "not-found", f"{NO_RESOURCE}: {entry}")
 
-    def generate(self, folder: str, file: str, spec: Body, build: Build) -> None:
+    def generate(self, folder: str, file: str, spec: Body, build: RenderedFolder) -> None:
         for item in mappings(spec.get("configMapGenerator")):
             _add_generated(build, Obj(self.config_map(folder, item, build), file, 0), item, spec)
         for item in mappings(spec.get("secretGenerator")):
@@ -176,7 +182,7 @@ class Kustomize:
                 if obj.kind == "HelmChartInflationGenerator":
                     self.inflate(folder, string(obj.body.get("chartHome")) or home, obj.body, build, obj.file)
 
-    def config_map(self, folder: str, item: Body, build: Build) -> Body:
+    def config_map(self, folder: str, item: Body, build: RenderedFolder) -> Body:
         """Generate a ConfigMap, without a hash in its name."""
         data: dict[str, str] = {}
         for entry in strings(item.get("envs")):
@@ -194,13 +200,13 @@ class Kustomize:
                 build.paths.add(target)
         return _describe_generated("ConfigMap", item) | {"data": data}
 
-    def inflate(self, folder: str, home: str, item: Body, build: Build, file: str) -> None:
+    def inflate(self, folder: str, home: str, item: Body, build: RenderedFolder, file: str) -> None:
         """Add the chart of a `helmCharts` entry to a build, preferring a copy in the repository to the remote chart."""
         values = Values.of(self.helm_values(folder, item, build))
         if "://" in string(item.get("valuesFile")):
             values.certain = values.known
         remote = chart(item.get("name"), item.get("version"), item.get("repo"))
-        release = Release.configured(item, remote.name, "")
+        release = ReleaseToRender.configured(item, remote.name, "")
         if remote.repository and remote.version:
             home = posixpath.join(home, f"{remote.name}-{remote.version}")
         local = join(folder, posixpath.join(home, remote.name))
@@ -210,7 +216,7 @@ class Kustomize:
         build.places.append(release.namespace)
         build.add(self.helm.install_remote(Archive(remote), values, release, (file, 0)))
 
-    def helm_values(self, folder: str, item: Body, build: Build) -> list[Body]:
+    def helm_values(self, folder: str, item: Body, build: RenderedFolder) -> list[Body]:
         """Return the values of a `helmCharts` entry in layers, lowest precedence first, following `valuesMerge`."""
 
         def read(name: str) -> Body:
@@ -228,7 +234,7 @@ class Kustomize:
             layers = [inline]
         return [*layers, *map(read, strings(item.get("additionalValuesFiles")))]
 
-    def transform(self, folder: str, file: str, spec: Body, build: Build) -> Build:
+    def transform(self, folder: str, file: str, spec: Body, build: RenderedFolder) -> RenderedFolder:
         """Apply a kustomization's changes in kustomize's order."""
         self._apply_patches(folder, file, spec | {"patchesJson6902": []}, build)
         self._read_configurations(folder, spec, build)
@@ -256,7 +262,7 @@ class Kustomize:
                 self.repo.problem(file, 0, "unsupported", f"{key} aren't supported")
         return build
 
-    def _read_configurations(self, folder: str, spec: Body, build: Build) -> None:
+    def _read_configurations(self, folder: str, spec: Body, build: RenderedFolder) -> None:
         for entry in strings(spec.get("configurations")):
             configuration = self.repo.value(self.repo.tree.file(folder, entry))
             spend_on_values(configuration)
@@ -265,7 +271,7 @@ class Kustomize:
             for option in OPTIONS:
                 build.field_specs += [(option, field) for field in mappings(configuration.get(option))]
 
-    def _apply_patches(self, folder: str, file: str, spec: Body, build: Build) -> None:
+    def _apply_patches(self, folder: str, file: str, spec: Body, build: RenderedFolder) -> None:
         for patch, target in self.patches(folder, spec, build):
             if is_object(patch) and not target:
                 _add_outline(build, Obj(patch, file, 0))
@@ -274,11 +280,11 @@ class Kustomize:
             if build.unrendered and build.objects == before:
                 _note_unrendered_patch(build, patch)
 
-    def _apply_transformers(self, folder: str, file: str, entry: str, build: Build) -> None:
+    def _apply_transformers(self, folder: str, file: str, entry: str, build: RenderedFolder) -> None:
         """Apply one entry of `transformers`: a file, a folder or YAML."""
         if "\n" in entry:
             bodies = mappings(self.patch_documents(folder, {"patch": entry}, build))
-            configured = Build([Obj(body, file, 0) for body in bodies])
+            configured = RenderedFolder([Obj(body, file, 0) for body in bodies])
         else:
             configured = self.resource(folder, file, entry, (folder,))
         build.paths |= configured.paths
@@ -291,12 +297,12 @@ class Kustomize:
             else:
                 self.transform(folder, file, spec, build)
 
-    def replacements(self, folder: str, spec: Body, build: Build) -> Iterator[Body]:
+    def replacements(self, folder: str, spec: Body, build: RenderedFolder) -> Iterator[Body]:
         for item in mappings(spec.get("replacements")):
             for body in self.patch_documents(folder, item, build) if item.get("path") else [item]:
                 yield from mappings(body if isinstance(body, list) else [body])
 
-    def patches(self, folder: str, spec: Body, build: Build) -> Iterator[tuple[Plain, Body]]:
+    def patches(self, folder: str, spec: Body, build: RenderedFolder) -> Iterator[tuple[Plain, Body]]:
         for entry in strings(spec.get("patchesStrategicMerge")):
             yield from ((body, {}) for body in self.patch_documents(folder, {"path": entry}, build))
         for item in [*mappings(spec.get("patches")), *mappings(spec.get("patchesJson6902"))]:
@@ -306,7 +312,7 @@ class Kustomize:
                 if name and dotted(item, "options.allowNameChange") is True:
                     yield [{"op": "replace", "path": "/metadata/name", "value": name}], mapping(item.get("target"))
 
-    def patch_documents(self, folder: str, item: Body, build: Build) -> list[Plain]:
+    def patch_documents(self, folder: str, item: Body, build: RenderedFolder) -> list[Plain]:
         path = string(item.get("path"))
         if target := self.repo.tree.file(folder, path):
             build.paths.add(target)
@@ -345,7 +351,7 @@ def _describe_generated(kind: str, item: Body) -> Body:
     return {"apiVersion": "v1", "kind": kind, "metadata": metadata, "data": {}}
 
 
-def _add_generated(build: Build, generated: Obj, item: Body, spec: Body) -> None:
+def _add_generated(build: RenderedFolder, generated: Obj, item: Body, spec: Body) -> None:
     """Add a generated ConfigMap or Secret to a build; with `behavior`, merge it into a base's or replace that."""
     options = mappings([item.get("options"), spec.get("generatorOptions")])
     generated.is_hashed = not any(given.get("disableNameSuffixHash") is True for given in options)
@@ -371,7 +377,7 @@ def _find_own_target(patch: Obj, objects: list[Obj]) -> Body:
     return exact if any(patches.is_target(obj, exact) for obj in objects) else target
 
 
-def _add_outline(build: Build, patch: Obj) -> None:
+def _add_outline(build: RenderedFolder, patch: Obj) -> None:
     """Add a stand-in for a PVC or Ingress that a patch names and the build lacks, so must be in a remote base."""
     if outline := outline_patched(patch, build.unrendered):
         target = _find_own_target(patch, build.objects)
@@ -379,7 +385,7 @@ def _add_outline(build: Build, patch: Obj) -> None:
             build.objects = build.objects + outline
 
 
-def _note_unrendered_patch(build: Build, patch: Plain) -> None:
+def _note_unrendered_patch(build: RenderedFolder, patch: Plain) -> None:
     """Record a patch to an unrendered chart or base: save its `env` or ConfigMap data; forget images if it sets one."""
     if _changes_container_image(patch):
         forget_unrendered_images(build)
@@ -410,7 +416,7 @@ def apply(obj: Obj, patch: Plain) -> Obj | None:
     return patches.apply_merge(obj, patch) if isinstance(patch, dict) else obj
 
 
-def _edit_metadata(spec: Body, build: Build) -> list[Obj]:
+def _edit_metadata(spec: Body, build: RenderedFolder) -> list[Obj]:
     """Return a build's objects with a kustomization's namespace, prefix, suffix, labels and annotations applied."""
     if "fieldSpecs" not in spec:
         further = [(option, field) for option, field in build.field_specs if field.get("path") != "metadata/name"]

@@ -7,7 +7,7 @@ from itertools import product
 
 from kubefolio.facts.values import Body, mappings, string
 from kubefolio.sources.gitops.files.budget import spend
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.field_specs import edit_field
 from kubefolio.support.go_yaml import Plain
 
@@ -64,7 +64,7 @@ def list_references(configuration: Body) -> Iterator[tuple[str, Body]]:
             yield string(reference.get("kind")), spec
 
 
-def follow_renamed(build: Build) -> list[Obj]:
+def follow_renamed(build: RenderedFolder) -> list[Obj]:
     """Return a build's objects with their references to each other updated to the names that kustomize gave them."""
     names: _Names = defaultdict(set)
     for obj in build.objects:

@@ -6,7 +6,7 @@ from kubefolio.facts.grouping.idle import is_setting
 from kubefolio.facts.grouping.operated import OPERATED, Operated
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.values import Body, dotted, mapping, mappings, string
-from kubefolio.sources.gitops.files.repository import Build, Obj
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 
 _IMAGE_PATHS = ("imageName", "image", "baseImage", "dockerImage", "kubernetesConfig.image", "image.repository")
@@ -70,7 +70,7 @@ def name_written_image(obj: Obj) -> str:
     return image if parse_image(image).tag and not obj.kind.endswith(_NOT_LASTING) else ""
 
 
-def expand_database_charts(build: Build) -> Build:
+def expand_database_charts(build: RenderedFolder) -> RenderedFolder:
     """Return a build with charts like CloudNativePG's `cluster` replaced by the objects that their values imply."""
     objects = list(build.objects)
     others = []

@@ -10,7 +10,7 @@ from kubefolio.facts.kinship import has_operator_version, is_bundle, is_product,
 from kubefolio.facts.repository import OTHER_REPOSITORY, UNKNOWN_CLASS, DeclaredSource
 from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.facts.values import Body, mapping, mappings
-from kubefolio.sources.gitops.files.repository import Build, Obj, UnrenderedChart, ValueImage
+from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.containers import SHORT_LIVED, has_lasting_workloads
 from kubefolio.sources.gitops.render.operated import describes_program
 from kubefolio.sources.gitops.render.subscriptions import find_subscribed
@@ -85,14 +85,14 @@ def describe_source(source: DeclaredSource) -> UnrenderedChart:
     return describe_release(f"{path}/{source.path}?ref={source.revision}", name, "")
 
 
-def with_remote_sources(build: Build, sources: Sequence[DeclaredSource]) -> Build:
+def with_remote_sources(build: RenderedFolder, sources: Sequence[DeclaredSource]) -> RenderedFolder:
     """Return a build with its sources in other repositories as unrendered bases, if it has no workload or chart."""
     if OTHER_REPOSITORY not in build.unknown or build.unrendered or has_lasting_workloads(build):
         return build
     return replace(build, unrendered=list(map(describe_source, sources)))
 
 
-def list_remote_software(name: str, build: Build) -> tuple[Untrusted, ...]:
+def list_remote_software(name: str, build: RenderedFolder) -> tuple[Untrusted, ...]:
     """Return the catalogue IDs of what an application installs by remote bases, an umbrella chart or a Subscription.
 
     A base counts if it's a release, like cert-manager's `v1.16.0`, or if it's named like the application.
@@ -124,7 +124,7 @@ def _list_wrapped(charts: Sequence[UnrenderedChart]) -> tuple[Untrusted, ...]:
     return tuple(sorted({Untrusted(software.id) for software in known if software}))
 
 
-def _has_only_definitions(build: Build) -> bool:
+def _has_only_definitions(build: RenderedFolder) -> bool:
     """Return whether everything unread in a build is remote CRDs, and no rendered object may run a program."""
     may_run = any(obj.is_delivery or describes_program(obj) or obj.kind in SHORT_LIVED for obj in build.objects)
     are_definitions = {base.is_definitions for base in build.unrendered} == {True}
