@@ -21,7 +21,10 @@ _MAX_LABEL = 63
 
 
 def name_collector(folder: str) -> str:
-    """Return `collector.cluster` for the site in this folder of a repository, which may have several sites."""
+    """Return the chart's value `collector.cluster` for the site in this folder of a repository.
+
+    It's made from the folder, since a repository may have several sites, and each needs a branch of its own.
+    """
     words = re.findall(r"[a-z0-9]+", folder.lower())
     return "-".join(("site", *words))[:_MAX_LABEL].rstrip("-")
 
@@ -71,7 +74,10 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
 
 
 def _read_branch(path: Path) -> tuple[str, bytes]:
-    """Return the name of the collector's branch in this clone, and its file; nothing if there's none."""
+    """Return the name of the collector's branch in this clone, and the snapshot on it; both empty if there's none.
+
+    `path` is the site's own snapshot. A collector only pushes an encrypted one, so no other file name has a branch.
+    """
     if path.name == ENCRYPTED_FILE:
         with suppress(SourceError):  # there's no Git, no repository or no such branch
             folder = path.absolute().parent

@@ -27,7 +27,9 @@ from kubefolio.support.problems import Problem, ReportProblems, Severity
 
 
 def open_untracked(path: Path, aliases: AliasSettings, *, or_collected: bool = True) -> Snapshot:
-    """Return what a snapshot has, or with `or_collected`, its collector's if that's newer.
+    """Open a snapshot, and refuse a private one that Git tracks, since a push would publish it.
+
+    With `or_collected`, the snapshot on the collector's branch is used if it's newer.
 
     Raises:
         SnapshotError: it can't be read.
@@ -49,7 +51,10 @@ def refuse_tracked(path: Path) -> None:
 
 
 def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot | None:
-    """Return the snapshot, if there is one and a live reading failed."""
+    """Return the snapshot that can stand in for failed live readings; None if nothing failed, or there's no file.
+
+    The demo's snapshot or another cluster's raises SnapshotError, since the site would show it as this cluster's data.
+    """
     values = [reading.value for _, reading in readings(live)]
     values += [result.series for result in seen(live.queries)]
     values += [kind.counts.value for kind in live.named_kinds]
@@ -66,10 +71,12 @@ def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot
 def fall_back(live: FactSet, snapshot: FactSet, report: ReportProblems) -> FactSet:
     """Replace failed live readings by the snapshot's. Resources that are now forbidden or absent stay Missing."""
     answers = _fall_back_on_answers(live.queries, snapshot.queries, report, adds_traffic=lacks_routes(live))
-    replacements: dict[str, Any] = {"queries": answers, "named_kinds": complete_named(live, snapshot, _replace_failed)}
+    named_kinds = complete_named(live, snapshot, _replace_failed)
+    replacements: dict[str, Any] = {"queries": answers, "named_kinds": named_kinds}
     for name, reading in readings(live):
         if is_failure(reading.value):
             replacements[name] = _replace_failed(reading, getattr(snapshot, name))
+    # A public snapshot's objects have aliases, so they need the groups and roles that were found from the real names.
     groups = live.groups if snapshot.groups is None else (*snapshot.groups, *(live.groups or ()))
     corrections = live.corrections or snapshot.corrections
     roles = (*snapshot.roles, *live.roles) if "deployments" in replacements else live.roles
@@ -77,11 +84,15 @@ def fall_back(live: FactSet, snapshot: FactSet, report: ReportProblems) -> FactS
 
 
 def _replace_failed(live: Reading[Any], recorded: Reading[Any]) -> Reading[Any]:
+    """Return the snapshot's reading if the live one failed and the snapshot has one, and else the live one."""
     return (stand_in(recorded, live.value) or live) if is_failure(live.value) else live
 
 
 def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:
-    """Return a snapshot's reading with the failure that it replaces; None if the snapshot has none either."""
+    """Return a saved reading to show in place of a live one that's `missing`; None if it has no value either.
+
+    Its origin is marked with that failure, so that pages can say that the data is old, and why.
+    """
     if isinstance(recorded.value, Missing) and recorded.value.cause != "absent":  # not installed is an answer
         return None
     origin = msgspec.structs.replace(recorded.origin, from_snapshot=True, failure=missing)
@@ -91,19 +102,22 @@ def stand_in(recorded: Reading[Any], missing: Missing) -> Reading[Any] | None:
 def _fall_back_on_answers(
     live: Reading[QueryResult], recorded: Reading[QueryResult], report: ReportProblems, *, adds_traffic: bool
 ) -> Reading[QueryResult]:
-    """Return the live query results, with the snapshot's result for each query that failed."""
+    """Return the live query results, with the snapshot's result for each query that failed.
+
+    `adds_traffic` also takes the snapshot's traffic. Prometheus isn't asked for that while routes can't be read.
+    """
     known = {result.id: result for result in seen(recorded) if not isinstance(result.series, Missing)}
     answers = []
     failures = []
     for result in seen(live):
-        is_remembered = result.uptime and result.uptime.spans
-        if is_failure(result.series) and result.id in known and not is_remembered:
+        has_own_uptime = result.uptime and result.uptime.spans  # a failed query can still have the recorded days
+        if is_failure(result.series) and result.id in known and not has_own_uptime:
             failures.append(f"prometheus: query {result.id}: {result.series.missing}")
             answers.append(msgspec.structs.replace(known[result.id], from_snapshot=True, detail=result.detail))
         else:
             answers.append(result)
     for failure in sum_up_by_reason(failures):
         report([Problem(Severity.ADVICE, failure)])
-    if adds_traffic and TRAFFIC in known:  # it wasn't asked for
+    if adds_traffic and TRAFFIC in known:
         answers.append(msgspec.structs.replace(known[TRAFFIC], from_snapshot=True))
     return Reading(live.value if isinstance(live.value, Missing) else tuple(answers), live.origin)

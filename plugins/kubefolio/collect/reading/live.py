@@ -41,13 +41,14 @@ _MAX_NAMED = 3
 
 
 def _choose_cut(mark: Mark, _place: str) -> Step | None:
-    """Return what shortens a text; a README has a limit of its own."""
+    """Return the function that cuts a text with this mark to `MAX_TEXT`; None for a README, which has its own limit."""
     return None if mark is Mark.README else lambda text: text[:MAX_TEXT]
 
 
 def _shorten(facts: FactSet) -> FactSet:
+    """Return the facts with every text but a README cut to `MAX_TEXT`, since huge texts take minutes to search."""
     columns = (column for column in list_columns(facts) if column.mark is not Mark.README)
-    if all(max(map(len, column.texts)) <= MAX_TEXT for column in columns):
+    if all(max(map(len, column.texts)) <= MAX_TEXT for column in columns):  # the usual case needs no copy
         return facts
     cut = Transform(_choose_cut, hides=False).compile(FactSet)
     return cut(facts) if cut else facts
@@ -87,12 +88,13 @@ def read_sources(
     if sources.kubernetes:
         fields |= kubernetes.read(sources.kubernetes, now, progress, report, kinds)
     if sources.gitops:
-        # The cluster decides the named kinds. Git only needs them then to keep their objects out of its cache.
+        # With a cluster, the named kinds (the option `kinds`) come from there and replace Git's. The Git reader then
+        # only needs them to keep their objects out of its cache, so its warnings about them are dropped.
         report_of_named = ignore if sources.kubernetes else report
-        fields = (
-            _read_gitops(sources.gitops, now, progress, report, splits, kinds=kinds, report_of_named=report_of_named)
-            | fields
+        from_git = _read_gitops(
+            sources.gitops, now, progress, report, splits, kinds=kinds, report_of_named=report_of_named
         )
+        fields = from_git | fields
     if kinds:
         from kubefolio.privacy.cells import clean_kind  # noqa: PLC0415  # few sites need it
 
@@ -125,7 +127,11 @@ def add_metrics(
     memory: Memory = NO_MEMORY,
     exposure: StatedExposure | None = None,
 ) -> FactSet:
-    """Return a cluster's facts with the answers of Prometheus. Those about the past are kept for the next command."""
+    """Ask Prometheus the `queries`, and return the cluster's facts with the answers.
+
+    `memory` has the uptime and traffic that are already recorded, and `exposure` helps to find the public services.
+    Outside CI, answers about the past are cached for the next command.
+    """
     stated = state_exposure(cluster, exposure)
     answers = prometheus.read(
         source,
@@ -137,8 +143,9 @@ def add_metrics(
         memory=memory,
         cache_dir=None if is_ci_job() else cache_folder(),
     )
-    forget_results(stated)
-    return msgspec.structs.replace(cluster, queries=_shorten(FactSet(queries=answers["queries"])).queries)
+    forget_results(stated)  # what's cached on these facts would keep them in memory
+    shortened = _shorten(FactSet(queries=answers["queries"]))
+    return msgspec.structs.replace(cluster, queries=shortened.queries)
 
 
 def _read_gitops(
@@ -151,6 +158,11 @@ def _read_gitops(
     kinds: Sequence[str],
     report_of_named: ReportProblems,
 ) -> dict[str, Any]:
+    """Read the GitOps repository, and return its readings by the fields of a FactSet.
+
+    If it can't be read, that's reported and every reading is Missing, so that the other sources still make a site.
+    `report_of_named` gets the problems with the named `kinds`, and `report` all others.
+    """
     from kubefolio.sources.gitops.reader import read as read_repository  # noqa: PLC0415  # slow to import
 
     origin = Origin("gitops", source.path or "/", now)
@@ -178,6 +190,7 @@ def _read_gitops(
 
 
 def _add_origin(kind: NamedKind, origin: Origin) -> NamedKind:
+    """Return a named kind with the repository's origin, but keep its note on whether it was only read in part."""
     origin = msgspec.structs.replace(origin, partial=kind.counts.origin.partial)
     return msgspec.structs.replace(kind, counts=Reading(kind.counts.value, origin))
 
@@ -189,5 +202,7 @@ def list_gitops_readings(repository: GitopsFacts, origin: Origin) -> dict[str, R
         value = getattr(repository, name)
         if value is None:
             value = Missing("the repository has no history that could be read", "not-reported")
-        fields[field] = Reading(value if isinstance(value, tuple | Missing) else (value,), origin)
+        if not isinstance(value, tuple | Missing):  # a reading has a tuple, even of a single fact
+            value = (value,)
+        fields[field] = Reading(value, origin)
     return fields

@@ -27,12 +27,15 @@ _SNAPSHOT_KEYS = (b'"schema"', b'"edition"', b'"namespaces"', b'"locator"')
 
 
 def is_unreadable(value: object) -> TypeGuard[Missing]:
-    """Return whether a value was asked for in vain. A kind that isn't installed is an answer."""
+    """Return whether a value is Missing because reading it failed or was forbidden.
+
+    A kind that isn't installed doesn't count, since that's a valid answer.
+    """
     return isinstance(value, Missing) and value.cause in ("failed", "forbidden")
 
 
 def find_restriction(reading: Reading[Any]) -> Missing | None:
-    """Return why a list is only of some namespaces, if it is."""
+    """Return why a kind could only be listed in some namespaces; None if it wasn't restricted like that."""
     partial = reading.origin.partial
     return partial.reason if partial and partial.namespaces else None
 
@@ -43,7 +46,11 @@ def find_shortfall(reading: Reading[Any]) -> Missing | None:
 
 
 def list_lacking(facts: FactSet, earlier: FactSet) -> list[tuple[str, Partial | None]]:
-    """Return the kinds whose objects in earlier facts weren't all looked for again, each with the part that was."""
+    """Return the kinds that had objects in `earlier`, and that `facts` didn't read, or only in a different part.
+
+    Each comes with the part that was read, if any. While there's such a kind, the earlier facts may have private names
+    that the new ones lack, so the scan still needs them.
+    """
     lacking = []
     for name, reading in readings(facts):
         before = getattr(earlier, name)
@@ -70,7 +77,10 @@ def list_losses(readable_before: Collection[str], facts: FactSet) -> list[Missin
 
 
 def _list_kinds(facts: FactSet) -> dict[str, object]:
-    """Return each kind twice: what could be read of it, and whether all of it could. Either can be lost."""
+    """Return each kind's value under two keys, such as `pods` and `all pods`.
+
+    The second is Missing if only some namespaces could be listed. So a narrowed role counts as a loss too.
+    """
     values: dict[str, object] = {}
     for name, reading in readings(facts):
         values[name] = reading.value
@@ -79,6 +89,7 @@ def _list_kinds(facts: FactSet) -> dict[str, object]:
 
 
 def _list_values(facts: FactSet) -> dict[str, object]:
+    """Return all that can be lost, by a unique key: the value of each kind, Prometheus query and named kind."""
     values = _list_kinds(facts)
     for result in seen(facts.queries):
         values[f"query {result.id}"] = result.series
@@ -110,7 +121,11 @@ def is_empty(facts: FactSet) -> bool:
 
 
 def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
-    """Raise a SourceError if a site with these facts mustn't replace the one that's there, or be the first."""
+    """Raise a SourceError if a site with these facts mustn't replace the one that's there, or be the first.
+
+    That's so if the first site has no cluster to read, if an empty cluster has replaced the site's, or if data that the
+    site had can't be read now. `--accept-loss` allows all three.
+    """
     if policy.accepts_loss:
         return
     live = [cluster for cluster in clusters if cluster.is_live and cluster.facts.edition == "public"]
@@ -126,7 +141,7 @@ def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
             reason = f"{cluster.name or 'this one'} is empty. Is the context right, and is everything restored?"
             _refuse("The site is from another cluster, so it stays as it is", [reason], step)
     if policy.stays_online and not all(lists_nothing(cluster.facts) for cluster in clusters):
-        return
+        return  # a site that stays online accepts any loss but that of all its clusters
     reasons = []
     for cluster in clusters:
         prefix = f"{cluster.name}: " if cluster.name else ""
@@ -139,6 +154,10 @@ def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
 
 
 def _advise_accepting(clusters: Fleet, policy: Policy) -> str:
+    """Return how to accept a loss with the command that's running, as the end of a sentence.
+
+    `mkdocs gh-deploy` has no flag for it. A strict build that lacks a source would still stop without `--no-strict`.
+    """
     if policy.is_gh_deploy:
         return f"set {ACCEPT_LOSS}=1 once"
     lacks_source = any(lists_nothing(cluster.facts) or failed_sources(cluster.facts) for cluster in clusters)
@@ -146,11 +165,21 @@ def _advise_accepting(clusters: Fleet, policy: Policy) -> str:
 
 
 def _is_empty_successor(cluster: Cluster, policy: Policy) -> bool:
-    ids = {policy.ids_before.get(cluster.name, ""), cluster_of(cluster.facts)} - {""}
-    return cluster.is_live and len(ids) > 1 and is_empty(cluster.facts)
+    """Return whether a live cluster has another ID than the one on the existing site, and runs nothing of its own.
+
+    That points to the wrong context, or to a reinstalled cluster that isn't restored yet. Building from it would
+    replace a good site with an empty one.
+    """
+    id_before = policy.ids_before.get(cluster.name, "")
+    known_ids = {id_before, cluster_of(cluster.facts)} - {""}  # an ID that couldn't be read is empty
+    return cluster.is_live and len(known_ids) > 1 and is_empty(cluster.facts)
 
 
 def _list_site_losses(cluster: Cluster, policy: Policy) -> list[Missing]:
+    """Return why each kind or query that the existing site has of a cluster can't be read now.
+
+    These are the losses that the owner has to accept before the new site replaces it.
+    """
     facts = cluster.facts
     if not cluster.is_live and not lists_nothing(facts):  # its losses were accepted when the snapshot was saved
         return []
@@ -158,7 +187,8 @@ def _list_site_losses(cluster: Cluster, policy: Policy) -> list[Missing]:
     losses = list_losses(before or (), facts)
     loses_all = before and not list_readable_kinds(facts)  # also if the site had other sources
     if policy.is_gh_deploy and (before is None or loses_all):
-        # Without a record of these sources, the old site may have anything. But many roles always lacked a kind.
+        # Without a record of these sources, the old site may have anything. But many roles always lacked a kind,
+        # so a forbidden one only counts if even the Deployments can't be read.
         is_loss = is_unreadable if is_unreadable(facts.deployments.value) else is_failure
         losses = [value for value in _list_kinds(facts).values() if is_loss(value)]
     if policy.is_strict:  # a failure stops it anyway, and accepting the loss wouldn't help
@@ -167,7 +197,9 @@ def _list_site_losses(cluster: Cluster, policy: Policy) -> list[Missing]:
 
 
 def read_replaced(file: Path) -> FactSet | None:
-    """Return the outline of the snapshot that this file has; None if there's nothing in it to keep.
+    """Return the outline of the snapshot that saving to `file` would replace, to compare it with the new facts.
+
+    It's None if there's nothing worth keeping: the file is missing, empty, damaged, or the example.
 
     Raises:
         SnapshotError: the file is something else than a snapshot.
@@ -175,7 +207,8 @@ def read_replaced(file: Path) -> FactSet | None:
     data = file.read_bytes() if file.is_file() else b""
     is_special = file.exists() and not file.is_file()
     letters = data.replace(b"\0", b"")  # UTF-16 has a zero beside each
-    if is_special or (data.strip() and not all(key in letters for key in _SNAPSHOT_KEYS)):
+    has_other_content = data.strip() and not all(key in letters for key in _SNAPSHOT_KEYS)
+    if is_special or has_other_content:
         raise SnapshotError(f"{file}: isn't a snapshot, so it stays as it is. Choose another file, or delete it")
     try:
         replaced = decode_snapshot(data, str(file), Outline)
@@ -187,7 +220,10 @@ def read_replaced(file: Path) -> FactSet | None:
 def refuse_worse_snapshot(
     file: Path, replaced: FactSet | None, facts: FactSet, rebuilt_from: Collection[str] = ()
 ) -> None:
-    """Raise an error if these facts mustn't be saved in a file that has the `replaced` ones."""
+    """Raise an error if saving `facts` in `file` would lose the `replaced` snapshot's data, or save no cluster.
+
+    A snapshot of another cluster is only replaced if the owner has listed its ID in `rebuilt_from`.
+    """
     if replaced and is_other_cluster(replaced, facts) and cluster_of(replaced) not in rebuilt_from:
         problem = f"{file}: is from another cluster. Choose another file, or add --accept-loss to replace it"
         raise SnapshotError(f"{problem}\n{advise_rebuilt(cluster_of(replaced))}")
@@ -204,6 +240,7 @@ def is_other_cluster(recorded: FactSet, live: FactSet) -> bool:
 
 
 def _refuse(headline: str, reasons: Iterable[str], step: str) -> NoReturn:
+    """Raise a SourceError with the headline, the first few distinct reasons, and the `step` that accepts the loss."""
     distinct = list(dict.fromkeys(reasons))
     lines = [headline, *distinct[:_REASONS_SHOWN]]
     if len(distinct) > _REASONS_SHOWN:

@@ -17,7 +17,7 @@ from kubefolio.support.problems import ReportProblems
 
 
 def select_named(saved: FactSet, entries: Sequence[str], report: ReportProblems) -> FactSet:
-    """Return a snapshot's facts with the kinds that are named now, and warn of each that it lacks.
+    """Return a snapshot's facts with the kinds in `entries`, the option `kinds`, and warn of each that it lacks.
 
     A public snapshot only has the kinds whose counts the site uses. It lacks the others on purpose.
     """
@@ -33,14 +33,19 @@ def select_named(saved: FactSet, entries: Sequence[str], report: ReportProblems)
     for name in list_full_names(entries):
         reason = Missing(Message("the snapshot was saved without {kind}", kind=label(name)), "not-recorded")
         named.append(recorded.get(name) or NamedKind(name, Reading(reason, origin)))
-    report(list_warnings(entries, named, {name: (kind.kind,) for name, kind in recorded.items() if kind.kind}))
+    kinds_by_name = {name: (kind.kind,) for name, kind in recorded.items() if kind.kind}
+    report(list_warnings(entries, named, kinds_by_name))
     return replace(saved, named_kinds=tuple(named))
 
 
 def complete_named(
     live: FactSet, saved: FactSet, choose: Callable[[Reading[Any], Reading[Any]], Reading[Any]]
 ) -> tuple[NamedKind, ...]:
-    """Return the live kinds. Where `choose` doesn't return the live counts, the saved rows come with its result."""
+    """Return the live named kinds, with the saved one in place of each that can't be read now.
+
+    `choose` takes a kind's live and saved counts, and returns those to show. Saved counts come with the saved rows, so
+    that the two agree.
+    """
     recorded = {kind.name: kind for kind in saved.named_kinds}
     named = []
     for kind in live.named_kinds:

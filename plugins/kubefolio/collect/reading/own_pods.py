@@ -62,13 +62,17 @@ def _is_rolling_out(replicas: list[Pod], own_pod: Pod) -> bool:
 
 
 def _finish_rollout(facts: FactSet, deployment: Workload, ready: int, *, has_trouble: bool) -> FactSet:
-    """Return facts in which a Deployment and its Application have noticed that so many pods are ready."""
+    """Return facts in which the site's Deployment has `ready` pods, as it will once this build is served.
+
+    If that completes the rollout, it's marked as done. An Argo CD Application that runs nothing else becomes Healthy,
+    since this rollout was what held it back. With `has_trouble`, only the count changes, so a real failure shows.
+    """
     counted = replace(deployment, ready=min(ready, deployment.desired))
     if has_trouble or ready < deployment.desired or deployment.progress == "paused":
         return _exchange(facts, "deployments", deployment, counted)
-    unfinished = "Degraded" if deployment.progress == "failed" else "Progressing"
+    health_during_rollout = "Degraded" if deployment.progress == "failed" else "Progressing"
     for application in seen(facts.argocd_applications):
-        if application.health == unfinished and _runs_only(application, deployment):
+        if application.health == health_during_rollout and _runs_only(application, deployment):
             healthy = replace(application, health=Untrusted("Healthy"))
             facts = _exchange(facts, "argocd_applications", application, healthy)
     is_under_way = deployment.progress in ("updating", "failed")
@@ -85,20 +89,26 @@ def _exchange(facts: FactSet, field: str, old: object, new: object) -> FactSet:
 
 
 def _runs_only(application: GitopsApplication, deployment: Workload) -> bool:
+    """Return whether this Deployment is all that an Application runs, so that no other workload affects its health."""
     running = [(child.namespace, child.name) for child in application.objects if child.kind in RUNNING_KINDS]
     return application.is_local and running == [(deployment.namespace, deployment.name)]
 
 
 def _is_in_first_build(pod: Pod, now: datetime) -> bool:
+    """Return whether a replica that isn't Ready is probably building its first site: it's new and hasn't failed."""
     return pod.reason in STARTING and not pod.restarts and _is_younger(pod, _TIME_TO_BUILD, now)
 
 
 def _is_younger(pod: Pod, age: timedelta, now: datetime) -> bool:
+    """Return whether a pod was created less than `age` ago; False if its creation time is unknown."""
     return isinstance(pod.created_at, datetime) and now - pod.created_at < age
 
 
 def _name_deployment(pod: Pod) -> tuple[str, str] | None:
-    """Return namespace and name of a pod's Deployment."""
+    """Return the namespace and name of a pod's Deployment; None if no ReplicaSet owns the pod.
+
+    Kubernetes names a ReplicaSet `DEPLOYMENT-HASH`, so the name is there without reading the ReplicaSet.
+    """
     if pod.owner is None or pod.owner.kind != "ReplicaSet":
         return None
     return (pod.namespace, pod.owner.name.rpartition("-")[0])

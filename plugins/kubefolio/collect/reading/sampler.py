@@ -45,6 +45,7 @@ _YOUNG = "track record: the block stays empty until a whole calendar month lies 
 
 
 def _sum(value: object) -> int:
+    """Return a checksum that's the same in every run, unlike `hash`. A sample stores its commit and options as one."""
     return crc32(repr(value).encode())
 
 
@@ -67,14 +68,22 @@ class Sampler:
         self._report = report
         by_hand = source.applied_by_hand or ()
         self._options = _sum((source.path, source.environment, settings.decisions.names.hide, *by_hand))
+        """A checksum of the options that change what a commit's sample has. Samples of other options aren't used."""
         self._recorded = {day: sample for day, sample in recorded.items() if sample.options == self._options}
+        """The history's samples, by day."""
         self._file = cache_folder() / "gitops" / f"{cache_name(source.url)}-{self._options}.samples"
-        self._cached = msgspec.msgpack.decode(read_cached(self._file) or b"\x80", type=dict[str, Sample])
+        encoded = read_cached(self._file) or b"\x80"  # an empty map in MessagePack
+        self._cached = msgspec.msgpack.decode(encoded, type=dict[str, Sample])
+        """The cache's samples, by commit ID."""
 
     def find_start(self) -> date:
-        """Return the first day that counts, and ask for it if the repository may be a fork."""
+        """Return the first day of the track record: the day after the first commit, or after the option `since`.
+
+        If others made the first commits, as in a fork, their work isn't the owner's. Without `since`, the record then
+        starts after the owner's first commit, and the owner is advised to set that option.
+        """
         first = self._timeline.days[0] + _DAY
-        if self._timeline.is_shallow:
+        if self._timeline.is_shallow:  # the history may go further back than the clone
             first = min((first, *self._recorded))
         if self._track.since:
             return max(first, self._track.since + _DAY)
@@ -88,7 +97,10 @@ class Sampler:
         return first
 
     def list_samples(self, days: Sequence[date]) -> tuple[Sample, ...]:
-        """Return a sample for each day from the first known one on. That of an unknown day is empty and incomplete."""
+        """Return a sample for each of the `days`, from the first that has one. Later gaps get empty samples.
+
+        It also warns if the clone is too shallow, or the repository too young, to have the commits.
+        """
         timeline = self._timeline
         known = (self._find(day) or Sample(day) for day in days)
         samples = list(dropwhile(lambda sample: not sample.commit, known))
@@ -97,11 +109,16 @@ class Sampler:
             self._report([Problem(Severity.ADVICE, _SHALLOW if timeline.is_shallow else _YOUNG)])
         start = self._track.since or timeline.taken_over or date.min
         if samples and timeline.is_shallow and start < timeline.days[0] < samples[0].day:
+            # The record only begins here because the clone lacks the earlier commits.
             samples[0] = replace(samples[0], is_cut=True)
         return tuple(samples)
 
     def take_present(self, facts: FactSet, past: Sequence[Sample], *, may_read: bool) -> Sample:
-        """Return the sample of the last commit, with only the software of past samples."""
+        """Return the sample of the last commit, with only the software that one of the `past` samples has too.
+
+        It's cached until there's a new commit. `may_read` allows reading that commit from Git, which is needed if the
+        `facts` have uncommitted changes.
+        """
         day = self._timeline.days[-1]
         present = self._cached.get(_PRESENT)
         if present is None or present.commit != _sum(self._timeline.commits[-1]):
@@ -111,8 +128,12 @@ class Sampler:
         return Sample(day, is_complete=present.is_complete, sightings=sightings)
 
     def _sample_last_commit(self, facts: FactSet, *, may_read: bool) -> Sample | None:
-        """Take the sample from the facts, which were just read, unless they have uncommitted changes."""
-        day = self._timeline.days[-1] + _DAY
+        """Return the last commit's sample. It's taken from the facts, which saves reading the repository again.
+
+        Uncommitted changes don't count. If there are any, the commit is treated like a past one: it's only read with
+        `may_read`, and the result is None if it has no sample.
+        """
+        day = self._timeline.days[-1] + _DAY  # a sample is of the start of its day
         if has_uncommitted_manifests(self._source, cache_folder()):
             self.read([day] if may_read else [])
             return self._find(day)
@@ -124,17 +145,23 @@ class Sampler:
         return present
 
     def _keep(self, key: str, sample: Sample) -> None:
+        """Add a sample to the cache, and write the file at once, so that an interrupted run loses none."""
         self._cached[key] = sample
         write_cached(self._file, msgspec.msgpack.encode(self._cached))
 
     def _find(self, day: date) -> Sample | None:
-        """Return a day's sample if it's known. Where a shallow clone has no commit, the history is taken on trust."""
+        """Return a day's sample from the cache or else the history; None if neither has a valid one.
+
+        The history's sample must be of the same commit, and lack no software that today's `public.yml` might show.
+        Where a shallow clone has no commit to compare, it's taken on trust.
+        """
         recorded = self._recorded.get(day)
         commit = self._timeline.find_commit(day)
         if not commit:
             return recorded
         if commit in self._cached:
             return replace(self._cached[commit], day=day)
+        # A sample's `withheld_by` is the checksum of the decisions that took software out of it, or 0 if none did.
         withheld_by = sum_decisions(self._settings.decisions) if self._settings.edition == "public" else 0
         if recorded and recorded.commit == _sum(commit) and recorded.withheld_by in (0, withheld_by):
             return replace(recorded, is_cut=False)
@@ -145,7 +172,10 @@ class Sampler:
         return [day for day in days if self._timeline.find_commit(day) and not self._find(day)]
 
     def read(self, days: Sequence[date]) -> None:
-        """Read the commits that have no sample until the time is up, the newest first."""
+        """Read and cache the commits of the `days` that have no sample, the newest first.
+
+        It stops after `track_record.timeout_s`, and the next run continues with the rest.
+        """
         unread = {self._timeline.find_commit(day): day for day in reversed(self.list_unread(days))}
         if not unread:
             return
@@ -172,14 +202,17 @@ class Sampler:
             if error.reason != NOT_THERE:
                 self._report([Problem(Severity.ADVICE, f"track record: the sample of {day} is left out: {error}")])
                 return
-            readings = {}
+            readings = {}  # the commit doesn't have the configured folder or environment, which no retry changes
         facts = FactSet(**readings)
         sample = take_sample(facts, day, self._choose_hidden(facts))
         forget_results(facts)
         self._keep(commit, replace(sample, commit=_sum(commit), options=self._options))
 
     def _choose_hidden(self, facts: FactSet) -> Callable[[Application], bool]:
-        """Return whether `public.yml` hides an application of a commit. Later, its name is no longer known."""
+        """Return a function that says whether `public.yml` hides an application in one commit's facts.
+
+        That has to be decided while the commit is read, since its sample doesn't keep the application's name.
+        """
         if not self._settings.decisions.names.hide:
             return lambda _: False
         names = make_redactor(self._settings, (facts,), ignore).names

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -23,22 +24,31 @@ from kubefolio.support.errors import KubefolioError, SnapshotError
 
 
 def recall_names(settings: Settings, files: Iterable[Path], read: Iterable[FactSet]) -> Iterator[Snapshot]:
-    """Yield the last data in some files, with its names. A later, complete reading makes a file obsolete."""
+    """Yield the last data in each of the `files`, newest first, with the private names that the scan must look for.
+
+    A file is skipped if later facts of the same cluster cover all its kinds: those that this run has `read`, or a newer
+    file's.
+    """
     later = [facts for facts in read if facts.edition == "private"]
     for file in files:
-        with suppress(SnapshotError):  # the last line says that names are missing
+        with suppress(SnapshotError):  # a damaged file gives no names
             facts = read_snapshot(file)
-            same = [other for other in later if cluster_of(other) == cluster_of(facts) != ""]
-            if all(list_lacking(other, facts) for other in same):
+            of_same_cluster = [other for other in later if cluster_of(other) == cluster_of(facts) != ""]
+            is_still_needed = all(list_lacking(other, facts) for other in of_same_cluster)
+            if is_still_needed:
                 later.append(facts)
-                name = file.name.partition(".")[0]
-                own = settings.of_cluster(name) if name in settings.clusters else settings
-                stated = add_statements(facts, own, may_be_old=True, is_unattended=True)
+                name = file.name.partition(".")[0]  # the file is called NAME.SOURCES-ID.json
+                cluster_settings = settings.of_cluster(name) if name in settings.clusters else settings
+                stated = add_statements(facts, cluster_settings, may_be_old=True, is_unattended=True)
                 yield Snapshot(facts, list_scan_names(settings, stated))
 
 
 def open_for_names(facts: FactSet, project: Project) -> Snapshot | None:
-    """Return a cluster's encrypted snapshot if its facts lack names, even if only the pipeline builds from that."""
+    """Return a cluster's encrypted snapshot if it may have private names that `facts` lack, and else None.
+
+    The scan needs those names. A site with a single cluster may have that file without naming it in its options, if
+    only its pipeline builds from it, so the default path is tried too.
+    """
     settings = project.settings
     file = Path(settings.snapshot or "")
     if not (is_encrypted(file) or settings.cluster_names):
@@ -46,8 +56,8 @@ def open_for_names(facts: FactSet, project: Project) -> Snapshot | None:
     if is_encrypted(file):
         with suppress(KubefolioError):  # there's none, or no key for it
             snapshot = open_newest(file, settings.aliases)
-            has_own = facts.edition == "private" and _has_all_names(facts, [facts])
-            if is_other_cluster(snapshot.facts, facts) or not has_own:
+            has_all_names = facts.edition == "private" and _has_all_names(facts, [facts])
+            if is_other_cluster(snapshot.facts, facts) or not has_all_names:
                 return snapshot
     return None
 
@@ -55,12 +65,15 @@ def open_for_names(facts: FactSet, project: Project) -> Snapshot | None:
 def add_scan_names(
     edition: Edition, settings: Settings, clusters: Sequence[Sequence[Snapshot]], files: Iterable[Path]
 ) -> Edition:
-    """Return the edition with all names that are known here, and with whether that's all of them.
+    """Return the edition with every private name that's known here, for the scan to look for.
+
+    Its `names_known` becomes `some` or `none` if names may be missing, since the scan can't find those.
 
     Each of the `clusters` has its facts first, and then its snapshot. `files` have the site's other last data.
     """
-    remembered = list(recall_names(settings, files, (own[0].facts for own in clusters)))
-    for snapshot in (*(snapshot for own in clusters for snapshot in own), *remembered):
+    read_now = (own[0].facts for own in clusters)
+    remembered = list(recall_names(settings, files, read_now))
+    for snapshot in chain(*clusters, remembered):
         if snapshot.names:
             edition = edition.add_names(snapshot.names)
             edition = replace(edition, remembered_ids=edition.remembered_ids | {cluster_of(snapshot.facts)})
@@ -68,18 +81,22 @@ def add_scan_names(
     has_any = bool(remembered)
     for own in clusters:
         facts = own[0].facts
-        same = [snapshot for snapshot in remembered if cluster_of(snapshot.facts) == cluster_of(facts)]
-        same += (snapshot for snapshot in own if not is_other_cluster(snapshot.facts, facts))
-        named = [each.facts for each in same if each.names or each.facts.edition == "private"]
-        has_all &= _has_all_names(facts, named)
-        has_any |= any(not isinstance(reading.value, Missing) for each in named for _, reading in readings(each))
+        of_same_cluster = [snapshot for snapshot in remembered if cluster_of(snapshot.facts) == cluster_of(facts)]
+        of_same_cluster += (snapshot for snapshot in own if not is_other_cluster(snapshot.facts, facts))
+        with_real_names = [each.facts for each in of_same_cluster if each.names or each.facts.edition == "private"]
+        has_all &= _has_all_names(facts, with_real_names)
+        values = (reading.value for each in with_real_names for _, reading in readings(each))
+        has_any |= any(not isinstance(value, Missing) for value in values)
     if has_all:
         return edition
     return replace(edition, names_known="some" if has_any else "none")
 
 
 def _has_all_names(facts: FactSet, named: Sequence[FactSet]) -> bool:
-    """Return whether each kind of object that was asked for is in some facts whose real names are known."""
+    """Return whether the scan knows the real names of every kind of object that was asked for in `facts`.
+
+    `named` are the facts whose real names are known. One of them must cover each kind.
+    """
     for kind, reading in readings(facts):
         was_asked = find_shortfall(reading) or not isinstance(reading.value, Missing)
         has_objects = reading.origin.source != "prometheus"
@@ -89,7 +106,10 @@ def _has_all_names(facts: FactSet, named: Sequence[FactSet]) -> bool:
 
 
 def _covers(named: Reading[Any], wanted: Reading[Any]) -> bool:
-    """Return whether a reading is complete, and isn't older than one whose objects the site shows."""
+    """Return whether `named`, a reading with real names, has all the names of the same kind's `wanted` reading.
+
+    It must be complete. It also mustn't be older, or it would lack new objects, unless `wanted` is incomplete itself.
+    """
     if find_shortfall(named) or (isinstance(named.value, Missing) and named.value.cause in UNREAD):
         return False
     return bool(find_shortfall(wanted)) or str(named.origin.observed_at) >= str(wanted.origin.observed_at)

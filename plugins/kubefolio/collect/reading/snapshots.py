@@ -36,11 +36,14 @@ class Snapshot:
 
     facts: FactSet
     names: ScanNames | None = None
+    """The private names that the scan looks for, which public facts no longer have."""
     history: str = ""
     """The text of a collector's history, which has the totals that the site hides."""
 
 
 class _Header(msgspec.Struct):
+    """The part that's decoded first, so that a newer format isn't mistaken for a damaged file."""
+
     format: int
 
 
@@ -53,7 +56,7 @@ class _Contents(_Header):
 
 
 def open_snapshot(path: Path, aliases: AliasSettings) -> Snapshot:
-    """Return what a file has, or raise SnapshotError."""
+    """Read the plain or encrypted snapshot in a file, or raise a SnapshotError that says what to do."""
     try:
         data = path.read_bytes()
     except OSError as error:
@@ -69,7 +72,7 @@ def open_snapshot(path: Path, aliases: AliasSettings) -> Snapshot:
 
 
 def parse_snapshot(data: bytes, name: str, aliases: AliasSettings) -> Snapshot:
-    """Return what the bytes of a file with this name have, or raise SnapshotError."""
+    """Decode a snapshot's bytes, or raise SnapshotError. They're decrypted first if they or the file `name` say so."""
     try:
         if is_encrypted(name) or data.startswith(AGE_HEADER):
             return decode_contents(_decrypt(data, name, aliases), name)

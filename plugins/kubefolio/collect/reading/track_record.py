@@ -75,8 +75,13 @@ def advise_on_track_record(clusters: Sequence[Cluster]) -> Iterator[Problem]:
 
 
 def _choose_days(start: date, end: date) -> list[date]:
-    """Return the days of the samples: the first and last start of a month in a period, and evenly spaced ones."""
+    """Return the days to sample between `start` and `end`, each the first of a month.
+
+    They're the period's first and last such day, and evenly spaced ones between. Each costs reading a commit, so the
+    spacing is the smallest that gives at most `_MAX_PAST` days.
+    """
     before = start - timedelta(days=1)
+    # Months are counted from January of the year 0. As `month` starts at 1, each bound is the month after its date.
     months = range(12 * before.year + before.month, 12 * end.year + end.month)
     for step in _STEPS:
         chosen = [month for month in months if month % step == 0 or month in (months[0], months[-1])]
@@ -86,7 +91,7 @@ def _choose_days(start: date, end: date) -> list[date]:
 
 
 def _recall(facts: FactSet, settings: Settings) -> dict[date, Sample]:
-    """Return the samples in the cluster's history."""
+    """Return the history's samples by day, which saves reading their commits; none if it's another cluster's."""
     past = skim_history(settings.history)
     if not past or is_other_history(past, facts, settings.rebuilt_from):
         return {}

@@ -62,13 +62,18 @@ def read_without_waiting(
     catalogue: Catalogue,
     report: ReportProblems,
 ) -> LiveFacts:
-    """Return what a cluster's other sources gave, with its metrics if they've arrived."""
+    """Return a cluster's live facts for a preview, with its metrics if they've arrived, and else with pending ones.
+
+    `read_live` reads the other sources, once. `late` keeps the result and the request to Prometheus under the cluster's
+    `name`, so that a later build can add the metrics.
+    """
     source = settings.sources.prometheus
     api = settings.sources.kubernetes
     if source is None:
         return late.hold(name, partial(read_live, settings))
 
     def prepare(cluster: FactSet) -> Callable[[], FactSet]:
+        """Read the history now, and return the function that asks Prometheus, which a thread can call later."""
         memory = recall_uptime(settings, report, cluster) if settings.history else NO_MEMORY
 
         def read() -> FactSet:
@@ -80,15 +85,16 @@ def read_without_waiting(
         return read
 
     def read_other_sources() -> LiveFacts:
+        """Read every source but Prometheus."""
         others = msgspec.structs.replace(settings.sources, prometheus=None)
         live = read_live(msgspec.structs.replace(settings, sources=others))
         if is_failure(live.facts.version.value) and api and not api.dump and uses_proxy(source, api):
-            # Prometheus is behind the API server that has just failed. That's one outage, with one warning.
+            # Prometheus is behind the API server that has just failed. Ask it now, so one outage gives one warning.
             return replace(live, facts=prepare(live.facts)())
         return live
 
     live = late.hold(name, read_other_sources)
-    if live.facts.queries.was_asked:
+    if live.facts.queries.was_asked:  # in the outage above
         return live
     details = (catalogue.queries, cluster_of(live.facts), *describe_memory(settings))
     facts = late.add(name, live.facts, Question(source, api, details), prepare)

@@ -18,7 +18,10 @@ from kubefolio.support.files import write_whole
 
 
 def skim_with_collected(collected: str, settings: Settings, show: Show = str) -> History:
-    """Return what `skim_history` does, for the history in a snapshot together with the site's own."""
+    """Return the states of a collector's history, whose text is `collected`, merged with the site's own.
+
+    `show` gives each name's public form. To save memory, only the last state has the groups that grow daily.
+    """
     histories = (_decode(collected), read_both_files(Path(settings.history)))
     lines = rename_lines(_merge(histories, settings.rebuilt_from), show)
     return History(skip_misdated(skim(lines)))
@@ -44,17 +47,21 @@ def add_committed_history(project: Project, snapshot: Path) -> None:
 
 
 def _decode(text: str) -> list[State]:
+    """Return the lines of the history that a snapshot carries as text."""
     return list(decode_lines(text.encode(), "the snapshot's history"))
 
 
 def _merge(histories: Sequence[list[State]], rebuilt_from: Collection[str]) -> list[State]:
-    """Return the lines of the first history, with those of each other one that's about the same cluster."""
+    """Return the lines of the first history, with those of each other one that's about the same cluster.
+
+    Empty histories are skipped. A cluster in `rebuilt_from` counts as the same as its successor.
+    """
     kept = []
     clusters = set[str]()
     for lines in filter(None, histories):
         cluster = next((line.cluster for line in reversed(lines) if line.cluster), "")
-        with_this = (clusters | {cluster}) - {"", *rebuilt_from}
-        if len(with_this) <= 1:
-            clusters = with_this
+        distinct_ids = (clusters | {cluster}) - {"", *rebuilt_from}
+        if len(distinct_ids) <= 1:
+            clusters = distinct_ids
             kept.append(lines)
     return merge_histories(kept)

@@ -51,6 +51,10 @@ def is_other_history(past: History, facts: FactSet, rebuilt_from: Collection[str
 
 
 def _is_other(recorded: str, cluster: str, rebuilt_from: Collection[str]) -> bool:
+    """Return whether the `recorded` cluster ID is neither `cluster` nor in `rebuilt_from`; False if one is empty.
+
+    An empty ID means that it couldn't be read, which doesn't show that the cluster is another one.
+    """
     return bool(cluster) and recorded not in ("", cluster, *rebuilt_from)
 
 
@@ -87,7 +91,10 @@ def read_lines(path: Path) -> list[State]:
 
 
 def _read_file(path: Path) -> bytes:
-    """Return a file's content; nothing if it isn't there. `Path.is_file` can take a failing volume for an empty one."""
+    """Return a history file's content; nothing if it isn't there. Raise SnapshotError if it's unreadable or too large.
+
+    It avoids `Path.is_file`, which can take a failing volume for a missing file, and so for an empty history.
+    """
     try:
         status = path.stat()
         if status.st_size > MAX_HISTORY_BYTES:
@@ -143,7 +150,13 @@ def _append(
     rebuilt_from: Collection[str],
     is_public: IsPublic | None = None,
 ) -> None:
-    """Append the state that `take` returns for the last one. If another builder was faster, begin again."""
+    """Add a state to a history file. `take` gets the last recorded state, and returns the new one or None.
+
+    `show` gives each name's public form, also in earlier lines. Values that `is_public` rejects only go into the
+    history's private file, which Git ignores. If another build changes the history meanwhile, this starts again.
+
+    It raises SnapshotError if the history is another cluster's, or can't be read or written.
+    """
     content = _read_file(Path(path))
     stored = list(decode_lines(content, str(path)))
     private_file = locate_private(Path(path))
@@ -158,14 +171,16 @@ def _append(
         if _is_latest(state, past):
             lines = add_state(lines, last, state)
     public = [select_public(line, is_public) for line in lines] if is_public else lines
-    if public == stored and not is_in_conflict(Path(path)):
+    if public == stored and not is_in_conflict(Path(path)):  # there's nothing to write
         return
     try:
-        if public != lines and _read_file(Path(path)) == content:  # first, so that a full disk loses nothing
+        # The private file comes first, so that a full disk can't lose the values that leave the public one.
+        has_private_values = public != lines
+        if has_private_values and _read_file(Path(path)) == content:
             ignore_folder(private_file.parent)
             write_whole(private_file, encode_lines(update_private(private, stored, lines, is_public)))
         encoded = encode_lines(public, content if stored else b"")
-        if not replace_unchanged(Path(path), content, encoded, mode=0o644):
+        if not replace_unchanged(Path(path), content, encoded, mode=0o644):  # another build was faster
             _append(path, take, show, rebuilt_from, is_public)
         elif _can_merge(Path(path)):
             merge_by_union(Path(path))
@@ -175,13 +190,20 @@ def _append(
 
 
 def _can_merge(path: Path) -> bool:
-    """Return whether a history is in a clone that has no unmerged lines of an older format, which name no base."""
+    """Return whether Git may merge this history by keeping the lines of both sides. It's False outside a clone.
+
+    A line only has what changed since an earlier one, its base. Lines of an older format have no `id` and don't name
+    their base, so they can't be mixed with others. No commit that's still to be merged may have a file of that format.
+    """
     if not any((folder / ".git").exists() for folder in path.resolve().parents):
         return False
     git = ("git", "-C", str(path.resolve().parent))
-    shared = set(filter(None, (run(*git, "rev-parse", "--verify", "--quiet", name) for name in _SHARED_BRANCHES)))
-    for merged in [[f"^{commit}"] for commit in shared] or [[]]:
-        unmerged = run(*git, "rev-list", "HEAD", "--branches", "--remotes", *merged, "--", path.name).split()
+    tips = (run(*git, "rev-parse", "--verify", "--quiet", name) for name in _SHARED_BRANCHES)
+    shared_commits = set(filter(None, tips))
+    # `^COMMIT` leaves out what a shared branch has. Without such a branch, every commit counts as unmerged.
+    exclusions = [[f"^{commit}"] for commit in shared_commits] or [[]]
+    for exclusion in exclusions:
+        unmerged = run(*git, "rev-list", "HEAD", "--branches", "--remotes", *exclusion, "--", path.name).split()
         oldest = unmerged[-_MOST_INSPECTED_COMMITS:]
         if oldest and run(*git, "grep", "--files-without-match", '"id":"', *oldest, "--", path.name):
             return False
@@ -189,10 +211,14 @@ def _can_merge(path: Path) -> bool:
 
 
 def _is_latest(state: State, past: list[State]) -> bool:
-    """Return whether a state is newer than all recorded ones, apart from those that are dated in the future."""
+    """Return whether a state is newer than all recorded ones, apart from those that are dated in the future.
+
+    Those come from a wrong clock, and would otherwise block all recording until their date.
+    """
     present = max(state.at, datetime.now(UTC)) + CLOCK_SKEW
     return not any(state.at <= recorded.at <= present for recorded in past)
 
 
 def read_example_history() -> History:
+    """Return the history that comes with the example cluster."""
     return read_history(find_asset("example-history.jsonl", "examples/homelab/history.jsonl"))

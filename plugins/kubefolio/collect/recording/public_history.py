@@ -34,11 +34,16 @@ def may_be_committed(history: Path, site_folder: Path) -> bool:
 
 
 def _keep_all(_group: str, _key: str) -> bool:
+    """Treat every value as public. It has a name so that `describe_committed` can recognise it."""
     return True
 
 
 def choose_public_values(project: Project, wanted: Wanted, cluster: str = "") -> IsPublic:
-    """Return which values stay in a cluster's history file. All do beside a plain snapshot, which tells more."""
+    """Return a function that says whether a value, given by its group and key, may be in a cluster's history file.
+
+    The file may be committed, so it mustn't have the audit totals or the traffic that the site hides. Every value stays
+    if the site hides neither, if the file can't be committed, or if a plain snapshot beside it tells more anyway.
+    """
     settings = project.settings
     catalogue = wanted.catalogue
     history = Path(settings.history)
@@ -46,14 +51,19 @@ def choose_public_values(project: Project, wanted: Wanted, cluster: str = "") ->
     hides = (decisions.hides_audit or decisions.traffic == "hide") and may_be_committed(history, project.folder)
     if not hides or _has_plain_snapshot(history):
         return _keep_all
+
+    # Of the audit, the file keeps what the owner has chosen to show: measures by name, and backups by application.
+    # The empty application stands for the whole cluster.
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
-    recovered = {""} if set(decisions.protections) & set(_RECOVERY) else set()
+    with_public_backups = {""} if set(decisions.protections) & set(_RECOVERY) else set()
     for name in map(parse_measure_name, wanted.list_named_measures()):
         if name.cluster in ("", cluster):
             shown = name._replace(application=name.application and catalogue.refer(name.application))
             chosen.add(shown.in_cluster)
-            if name.id.startswith(_RECOVERY):  # the record only has the namespace of a namesake
-                recovered.update((shown.application, shown.application.rpartition("/")[2]))
+            if name.id.startswith(_RECOVERY):
+                # The record only writes NAMESPACE/NAME if several applications have the name, so allow both forms.
+                without_namespace = shown.application.rpartition("/")[2]
+                with_public_backups.update((shown.application, without_namespace))
 
     @cache
     def is_public(group: str, key: str) -> bool:
@@ -64,7 +74,7 @@ def choose_public_values(project: Project, wanted: Wanted, cluster: str = "") ->
         if group == "checks":
             return key in decisions.protections
         if group == "backups":
-            return parse_measure_name(key).application in recovered
+            return parse_measure_name(key).application in with_public_backups
         return key in chosen or is_about_what_runs(parse_measure_name(key).id)
 
     return is_public

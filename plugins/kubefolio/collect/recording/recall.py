@@ -21,7 +21,11 @@ _FINGERPRINT_BYTES = 5
 
 
 def recall_uptime(settings: CollectingOptions, report: ReportProblems, cluster: FactSet) -> Memory:
-    """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one."""
+    """Return what the history knows of a cluster's uptime and traffic; nothing if it's the history of another one.
+
+    Prometheus drops old days, so its reader adds to these. A private site's traffic comes from the cache instead, since
+    a history only gets public data.
+    """
     past = skim_history(settings.history)
     is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
@@ -31,23 +35,26 @@ def recall_uptime(settings: CollectingOptions, report: ReportProblems, cluster: 
         return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
     traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
     decisions = settings.public or Decisions()
-    exposure = _describe_exposure(settings.exposure)
-    return Memory(values or {}, fingerprint, traffic, f"{decisions.traffic} {exposure}", downtime=downtime)
+    traffic_options = f"{decisions.traffic} {_describe_exposure(settings.exposure)}"
+    return Memory(values or {}, fingerprint, traffic, traffic_options, downtime=downtime)
 
 
 def describe_memory(settings: CollectingOptions) -> tuple[object, ...]:
-    """Return the options that `recall_uptime` depends on."""
+    """Return the options that `recall_uptime` depends on, so that a preview asks Prometheus again if one changes."""
     traffic = (settings.public or Decisions()).traffic
     return settings.history, settings.rebuilt_from, settings.edition, settings.aliases, settings.exposure, traffic
 
 
 def fingerprint_uptime(key: bytes | None, text: str) -> str:
-    """Return what stands for a probe or a Service in the history; empty without a key."""
+    """Return a keyed hash for the history, which must not name a probe or a Service; empty without a key."""
     if key is None:
         return ""
     return hmac.digest(key, f"uptime {text}".encode(errors="replace"), "sha256")[:_FINGERPRINT_BYTES].hex()
 
 
 def _describe_exposure(stated: StatedExposure | None) -> str:
-    """Return the option in the words whose fingerprint histories have stored, which lack the defaults of newer keys."""
+    """Return the option `exposure` as text, without the keys `others` and `unknown` while they have their defaults.
+
+    Histories store a fingerprint of this text, some from before those keys existed, and it must still match.
+    """
     return str(stated).replace(", others='network')", ")").replace(", unknown=())", ")")

@@ -66,6 +66,7 @@ class Recorder:
         return replace(self.edition, clusters=clusters)
 
     def _read_past(self, cluster: Cluster, settings: Settings) -> History:
+        """Return a cluster's history with this edition's names: the example's, or the site's with its collector's."""
         if cluster.facts.example:
             return read_example_history()
         if cluster.collected_history:
@@ -73,7 +74,11 @@ class Recorder:
         return skim_history(settings.history, self.edition.recall)
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
-        """Return a cluster with its history. `records` adds a live state; of a private one, the uptime."""
+        """Return a cluster with its history, which is left empty if the file is another cluster's.
+
+        With `records`, a live cluster's state is added first. A history may be committed, so private facts only add
+        their uptime, which has no names, and only if no public site records in the same file.
+        """
         project = self.project.of_cluster(cluster.name)
         settings = project.settings
         facts = cluster.facts
@@ -97,7 +102,7 @@ class Recorder:
             elif not has_public_site:
                 with _writing_history(self.report):
                     write_uptime(path, facts, rebuilt_from=settings.rebuilt_from)
-        if settings.edition == "public" and settings.decisions.traffic == "hide":
+        if settings.edition == "public" and settings.decisions.traffic == "hide":  # pages mustn't get it
             past = History(select_public(state, lambda group, key: not is_traffic(group, key)) for state in past)
         return replace(cluster, past=past, had_history=had_history, last_states=last_states)
 
@@ -112,7 +117,10 @@ def _writing_history(report: ReportProblems) -> Iterator[None]:
 
 
 def may_record(project: Project, edition: Edition, report: ReportProblems) -> bool:
-    """Return whether this computer's aliases are those of a history that others share; if not, warn."""
+    """Return whether this computer's alias key may write to the history, and warn if not.
+
+    With a changed key, the same private names get other aliases. Those mustn't get into a history that's committed.
+    """
     settings = project.settings
     history = Path(settings.history)
     changed_key = describe_changed_key(edition.names, settings.aliases)
@@ -127,6 +135,7 @@ def record_state(cluster: Cluster, project: Project, edition: Edition, wanted: W
     settings = project.settings
     name = next(iter(settings.cluster_names), "")  # `snapshot` reads one of several clusters as if it were the only one
     speller = Speller(replace(cluster, name=name), edition.names)
+    # The measures to record: those that the owner's files name, with this edition's names of applications.
     catalogue = edition.adapt(wanted.catalogue)
     mentioned = (*catalogue.mentioned, *list_used_counts(settings, wanted))
     catalogue = replace(catalogue, refer=speller.refer, mentioned=mentioned)

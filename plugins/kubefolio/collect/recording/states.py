@@ -69,7 +69,11 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
 
 
 def _list_gaps(facts: FactSet) -> Values:
-    """Return the extent of each gap that may hide applications or their failures. It contains no names."""
+    """Return what couldn't be read and may hide applications or their failures, each with its extent.
+
+    The extent is `all`, `SOME` or a count, and never a name. A site with only Git lists the parts of the repository
+    that weren't read, and any other site the kinds of objects.
+    """
     gaps: Values = {}
     if has_only_git(facts):
         for part in list_unread(facts):
@@ -89,7 +93,10 @@ def _list_gaps(facts: FactSet) -> Values:
 
 
 def _keep_unseen(state: State, last: State) -> State:
-    """Return a state with the names and last versions of the applications that its gaps may hide."""
+    """Return a state with the names and last versions of the applications that its gaps may hide.
+
+    Otherwise, an application that merely couldn't be read would be recorded as removed. Its health is left empty.
+    """
     unseen: Values = dict.fromkeys(last.applications or (), "")
     return replace(
         state,
@@ -100,6 +107,7 @@ def _keep_unseen(state: State, last: State) -> State:
 
 
 def _list_deployments(facts: FactSet, last: State | None) -> Values | None:
+    """Return the record of GitOps deployments, continued from the last state; None if it's empty or can't be read."""
     applications = attempt(lambda: known_gitops_applications(facts))
     if isinstance(applications, Missing):
         return None
@@ -107,24 +115,35 @@ def _list_deployments(facts: FactSet, last: State | None) -> Values | None:
 
 
 def _list_applications(page_data: PageData, last: State | None) -> Values | None:
+    """Return each application's health and zone, such as `Healthy internet`; None if applications can't be read.
+
+    One that was Degraded or Unknown is recorded as Unknown if it only looks healthy because its routes weren't checked.
+    Otherwise, the history would show a recovery that nobody saw.
+    """
     if isinstance(page_data.applications, Missing):
         return None
     earlier = last.applications if last and last.applications else {}
     states: Values = {}
     for application, suffix in list_copies(page_data.application_pages):
         name = f"{application.name}{suffix}"
-        would_recover = str(earlier.get(name)).startswith(("Degraded", "Unknown"))
-        health = "Unknown" if would_recover and may_have_dead_end(application) else application.health
+        was_unhealthy = str(earlier.get(name)).startswith(("Degraded", "Unknown"))
+        health = "Unknown" if was_unhealthy and may_have_dead_end(application) else application.health
         states[name] = f"{health} {application.zone}".strip()
     return states
 
 
 def _list_regrouped(page_data: PageData) -> Values | None:
+    """Return each application with its former names, as `NAME (FORMER)`; None if applications can't be read.
+
+    The value is `stated` if the owner's options caused the change, and else `found`. With these pairs, an application
+    that's only renamed or grouped differently doesn't show as removed and added.
+    """
     if isinstance(page_data.applications, Missing):
         return None
-    corrections = {
-        correction.name or correction.application[1]: correction for correction in page_data.facts.corrections
-    }
+    corrections = {}  # by the application's name after the correction
+    for each in page_data.facts.corrections:
+        _, original_name = each.application
+        corrections[each.name or original_name] = each
     pairs: Values = {}
     for application in page_data.application_pages:
         for unit in application.joined:
@@ -142,9 +161,14 @@ def _list_regrouped(page_data: PageData) -> Values | None:
 
 
 def _list_measurements(page_data: PageData) -> dict[str, Measurement]:
+    """Return the measurements to record by name: those that pages may show, and those that the owner's files name.
+
+    The latter may be about a single application, like `pods.restarts@immich`.
+    """
     measured = dict(page_data.measured)
-    for measurement in filter(None, map(page_data.measured.get, page_data.site.catalogue.mentioned)):
-        if measurement.measure.unit != "text":  # `versions` has them
+    for name in page_data.site.catalogue.mentioned:
+        measurement = page_data.measured.get(name)
+        if measurement and measurement.measure.unit != "text":  # the state's `versions` has the texts
             measured[measurement.measure.id] = measurement
     return measured
 
@@ -153,13 +177,18 @@ def _list_backups(page_data: PageData, last: State | None) -> Values:
     """Return the record of backups. Only an application whose backups the owner shows gets one of its own."""
     catalogue = page_data.site.catalogue
     names = [name for name in map(parse_measure_name, catalogue.mentioned) if name.id.startswith("backups.")]
-    shown = [
-        application for name in names for application in page_data.by_name.get(catalogue.refer(name.application), ())
-    ]
+    shown: list[Application] = []
+    for name in names:
+        shown += page_data.by_name.get(catalogue.refer(name.application), ())
     return record_recovery(page_data.facts, last.backups if last else None, shown)
 
 
 def _list_checks(page_data: PageData) -> Values:
+    """Return the state of each protection on the Checks page, such as backups, so that the page can say since when.
+
+    Absent protections are left out, since the public site doesn't show them and the history may be committed. So are
+    those that are unknown or can't be read, since nothing was seen of them. Without a cluster, there are none.
+    """
     checks: Values = {}
     if not page_data.has_cluster:
         return checks
@@ -170,7 +199,11 @@ def _list_checks(page_data: PageData) -> Values:
 
 
 def _list_downtime(page_data: PageData, catalogue: Catalogue) -> Values:
-    """Return the minutes of downtime of each day that's known, by the objective with the most."""
+    """Return the minutes of downtime by date, from the uptime objective that was down the longest on that day.
+
+    A day only gets 0 if it was watched for all but `GAP_MIN` minutes, and no objective is doubtful about it, with
+    failures that may or may not have been on that day. Otherwise it's left out, so it isn't shown as up.
+    """
     minutes: Values = {}
     doubtful = set()
     for objective in catalogue.objectives:
@@ -234,6 +267,7 @@ def _list_own_versions(application: Application, name: str) -> Values:
 
 
 def _name_software(application: Application) -> str:
+    """Return the name of the software that an application runs, or its own name if that isn't recognised."""
     return (application.software and application.software.name) or application.name
 
 
@@ -250,7 +284,10 @@ def _list_declared_versions(application: Application, main_version: str) -> Valu
 
 
 def _round(taken: Measurement) -> str | float | None:
-    """Return a value rounded to what pages show; None if it's missing, partial, or from a snapshot."""
+    """Return a value rounded to what pages show; None if it's missing, partial, only a bound, or from a snapshot.
+
+    The history would show any of those as that day's exact value.
+    """
     if isinstance(taken.value, Missing) or taken.gap or any(origin.from_snapshot for origin in taken.origins):
         return None
     if taken.bounds and taken.measure.unit == "count":

@@ -38,6 +38,7 @@ def keep_private_traffic(settings: CollectingOptions, facts: FactSet) -> None:
 
 
 def _locate(settings: CollectingOptions, cluster: FactSet) -> Path:
+    """Return the cache file for a cluster's traffic. Its name is a hash, so each site and cluster has its own."""
     prometheus = settings.sources.prometheus
     site = f"{Path(settings.history).absolute()} {cluster_of(cluster)} {prometheus and prometheus.cluster}"
     return cache_folder() / "traffic" / f"{sha256(site.encode(errors='replace')).hexdigest()[:16]}.json"

@@ -16,7 +16,10 @@ _Index = Mapping[str, Sequence[Target]]
 
 
 class NameFilter:
-    """Words the mistakes. Without the owner's decisions, it repeats what they wrote, and adds no name."""
+    """Words messages about wrong names in the owner's options, without revealing a private name.
+
+    Without `find_names`, it repeats what the owner wrote, and suggests no name unless `shows_all` is set.
+    """
 
     def __init__(
         self,
@@ -25,7 +28,10 @@ class NameFilter:
         shows_all: bool = False,
         refer: Callable[[str], str] = str,
     ) -> None:
-        """Take the decisions. `refer` gives an application's public name where they lack the real ones."""
+        """Take the function that returns which names are public. It's called at most once, and only for a mistake.
+
+        `refer` gives an application's public name where the facts lack the real ones, as in a public snapshot.
+        """
         self._refer = refer
         self._find_names = find_names and cache(find_names)  # only a mistake is worth the time
         self._shows_all = shows_all
@@ -47,7 +53,11 @@ class NameFilter:
         return "/".join(parts)
 
     def locate(self, option: str, key: str) -> str:
-        """Return the path of an option's entry. An alias in the option's own name would give its name away."""
+        """Return where a mistake is in `mkdocs.yml`, as `OPTION.KEY`, with aliases for private names in the key.
+
+        The option is never masked. If an application were called `rename`, an alias in place of that well-known option
+        would tell every reader of the log which name the alias stands for.
+        """
         return f"{option}.{self.mask(key)}" if key else option
 
     def explain_unknown(self, kind: str, written: str, known: Iterable[str], source: str) -> str:
@@ -72,19 +82,27 @@ class NameFilter:
         return Problem(Severity.FAULT, text, remedy=advice, cause="unknown-name", subject=masked)
 
     def guess_application(self, written: str, *indexes: _Index) -> str:
-        """Return the spelling that was probably meant, or nothing. An alias beside a misspelt name would reveal it."""
-        known = {spelling: meant[0] for index in indexes for spelling, meant in sorted(index.items())}
+        """Return the application that the owner probably meant by a wrong name; empty if none is similar.
+
+        Only public names are suggested. An alias next to the misspelt name would reveal what it stands for.
+        """
+        known: dict[str, Target] = {}
+        for index in indexes:
+            known |= {spelling: meant[0] for spelling, meant in sorted(index.items())}
         known = {spelling: target for spelling, target in known.items() if self._may_suggest(spelling)}
         names = [spelling for spelling in known if "/" not in spelling]
         name = written.rpartition("/")[2].lower()
+        # The best guess comes first: a typo, a name with more or fewer words, an image's name, and a looser match.
         likely = get_close_matches(name, names, n=1, cutoff=0.8)
         likely += [each for each in names if f"-{name}-" in f"-{each}-" or f"-{each}-" in f"-{name}-"]
         likely += [each for each in names if _runs_image(known[each], name)]
         likely += get_close_matches(name, names, n=1)
         if not likely:
             return ""
-        placed = [spelling for spelling in known if "/" in written and spelling.endswith(f"/{likely[0]}")]
-        return next(iter(get_close_matches(written, placed, n=1, cutoff=0)), likely[0])
+        # If the owner wrote NAMESPACE/NAME, answer in that form.
+        qualified = [spelling for spelling in known if "/" in written and spelling.endswith(f"/{likely[0]}")]
+        closest = get_close_matches(written, qualified, n=1, cutoff=0)
+        return closest[0] if closest else likely[0]
 
     def _may_suggest(self, spelling: str) -> bool:
         """Return whether a spelling means a published application, and has nothing private."""
@@ -95,6 +113,7 @@ class NameFilter:
 
 
 def _runs_image(target: Target, name: str) -> bool:
+    """Return whether a target is an application with an image of this name, which the owner may have meant."""
     return isinstance(target, Application) and any(f"/{name}:" in f"/{image}" for image in target.images)
 
 

@@ -25,8 +25,12 @@ def state_applications(
     name_filter: NameFilter = NO_NAMES,
     clusters: Sequence[str] = (),
 ) -> FactSet:
-    """Return the facts with the owner's corrections. A public snapshot keeps those whose names have aliases."""
-    if stated == StatedApplications():
+    """Return the facts with the `applications` option applied: the owner's splits, renames, merges and versions.
+
+    An entry that can't apply is reported and skipped. A public snapshot keeps its saved corrections whose names have
+    aliases, since the real names in the option can't be looked up in it.
+    """
+    if stated == StatedApplications():  # the option is empty, so drop what a snapshot has saved of it
         return replace(facts, splits=None, corrections=()) if facts.splits or facts.corrections else facts
     bare = replace(facts, splits=stated.splits, corrections=())
     known = attempt(lambda: list_units(bare))
@@ -51,6 +55,7 @@ def state_applications(
 
 
 def _place(application: Application) -> _Place:
+    """Return an application's namespace and name, by which corrections refer to it in all its environments."""
     return application.namespace, application.name
 
 
@@ -61,14 +66,21 @@ class _Corrector:
         self, known: Sequence[Application], names: StatedNames, report: ReportProblems, name_filter: NameFilter
     ) -> None:
         self.corrections: dict[_Place, Correction] = {}
+        """The result, by each application's namespace and original name."""
         self._known = known
         self._report = report
         self._name_filter = name_filter
         self._names = names
         self._taken = set(map(_place, known))
+        """The namespaces and names in use, which a rename mustn't take."""
         self._merged_into: dict[Application, Application] = {}
+        """For each merged application, the one that it's now a part of."""
 
     def _find(self, name: str, option: str, key: str = "") -> Application | None:
+        """Return the application that `name` means, or the one that it was merged into; None if there's none.
+
+        An unknown or ambiguous name is reported as a mistake at `applications.OPTION.KEY`.
+        """
         try:
             meant = [each for each in self._names.find(name) if isinstance(each, Application)]
         except SettingsError as error:
@@ -85,25 +97,34 @@ class _Corrector:
         self._report([Problem(Severity.UPKEEP, f"applications.{self._name_filter.locate(option, key)}: {problem}")])
 
     def _explain_part(self, whole: Application, kind: str, written: str, known: Iterable[str], source: str) -> str:
-        is_public = all(
-            self._name_filter.may_say("/".join(_place(part))) for part in (whole, *self._list_merged(whole))
-        )
+        """Return the message for a workload or an image (the `kind`) that the application `whole` doesn't have.
+
+        It only suggests one of the `known` names if that application and all that's merged into it are public.
+        Otherwise, the suggestion could reveal what a private application runs.
+        """
+        parts = (whole, *self._list_merged(whole))
+        is_public = all(self._name_filter.may_say("/".join(_place(part))) for part in parts)
         return self._name_filter.explain_unknown(kind, written, known if is_public else (), source)
 
     def _change(self, application: Application, **fields: object) -> None:
+        """Set fields of an application's correction, and keep what other entries have set."""
         place = _place(application)
         self.corrections[place] = replace(self.corrections.get(place) or Correction(place), **fields)
 
     def _list_merged(self, application: Application) -> list[Application]:
+        """Return the applications that have been merged into this one so far."""
         return [other for other, whole in self._merged_into.items() if whole is application]
 
     def check_split(self, name: str, parts: Sequence[str]) -> None:
-        """Warn of parts that haven't become applications."""
+        """Warn of each of the `parts` that wasn't split off the application `name`.
+
+        This only checks: splits are applied earlier, when objects are grouped into applications.
+        """
         done = {part.name for part in self._known if name.rpartition("/")[2] in part.former_names}
         lacking = [part for part in parts if part not in done]
         whole = self._find(name, "split") if lacking else None
         if whole and name not in (whole.name, "/".join(_place(whole))):
-            # A split decides which applications there are, so it comes before their other names.
+            # Short and former names only exist once the applications are grouped, which is too late for a split.
             self._skip("split", name, f"this option needs the full name. Write {self._name_filter.mask(whole.name)}")
         elif whole:
             names: list[str] = [workload.name for workload in whole.workloads]
@@ -135,7 +156,7 @@ class _Corrector:
                 self._change(whole, merged=tuple(map(_place, self._list_merged(whole))))
 
     def choose_image(self, name: str, wanted: str) -> None:
-        """Let the image whose repository ends like this give the version."""
+        """Take an application's version from its image whose repository ends in `wanted`, and warn if it has none."""
         application = self._find(name, "version")
         if application is None:
             return

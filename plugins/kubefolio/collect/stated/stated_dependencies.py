@@ -28,7 +28,10 @@ def state_dependencies(
     name_filter: NameFilter = NO_NAMES,
     clusters: Sequence[str] = (),
 ) -> FactSet:
-    """Return the facts with the owner's edges. A public snapshot keeps those whose names have aliases.
+    """Return the facts with the edges that the `dependencies` option adds or removes.
+
+    A public snapshot keeps its saved edges whose names have aliases, since the real names can't be looked up in it.
+    With `may_be_old`, an unknown name is no mistake: the application may be newer than the facts.
 
     Raises:
         SettingsError: a name is ambiguous, or unknown although all applications were read. With `report`, that entry is
@@ -48,6 +51,7 @@ def state_dependencies(
             targets.add(target, target.name)
 
     def find(names: StatedNames, written: str, option: str, key: str = "") -> list[_Place]:
+        """Return the namespace and name of all that `written` means. An error says where in the option it is."""
         try:
             meant = names.find(written, allows_successors=True)
         except SettingsError as error:
@@ -69,6 +73,7 @@ def state_dependencies(
 
 
 def _list_entries(stated: StatedDependencies) -> Iterator[tuple[str, str, str]]:
+    """Yield each stated edge as its action (`add` or `remove`), the application, and what it uses."""
     for action, entries in (("add", stated.add), ("remove", stated.remove)):
         for user, targets in entries.items():
             yield from ((action, user, used) for used in targets)

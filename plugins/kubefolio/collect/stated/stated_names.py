@@ -39,13 +39,16 @@ class StatedNames:
         self._is_complete = is_complete
 
     def add(self, target: Target, name: str) -> None:
-        """Make something known by a name, which wins over a former or a short one."""
+        """Let later entries find `target` as `name` or NAMESPACE/NAME, as after a rename.
+
+        It replaces targets for which that's only a former or a short name. Those that really have the name stay.
+        """
         for spelling in (name, f"{target.namespace}/{name}"):
             namesakes = [other for other in self._index.get(spelling, ()) if other.name == name]
             self._index[spelling] = [*namesakes, target]
 
     def find(self, written: str, *, allows_successors: bool = False) -> list[Target]:
-        """Return what a name means; nothing if it may be in another cluster, or among what wasn't read.
+        """Return what a name in an option means; nothing if it may be in another cluster, or among what wasn't read.
 
         Raises:
             SettingsError: the name is unknown, or it's ambiguous. With `allows_successors`, a former name isn't.
@@ -54,11 +57,12 @@ class StatedNames:
         for target in find_named(self._index, written, self._cluster):
             by_place.setdefault((target.namespace, target.name), target)
         meant = list(by_place.values())
-        is_elsewhere = written.rpartition("/")[0].partition("/")[0] in self._other_clusters
+        prefix, _, name = written.rpartition("/")  # the prefix may have a cluster, a namespace, or both
+        is_elsewhere = prefix.partition("/")[0] in self._other_clusters
         if not meant and self._is_complete and not is_elsewhere:
             where = f"in the cluster {self._cluster}: " if self._cluster else ""
             raise SettingsError(where + self._name_filter.explain_unknown_application(written, self._index).text)
-        name = written.rpartition("/")[2]
+        # An application that became several leaves its former name to all of them, its successors.
         is_former = all(isinstance(each, Application) and name in each.former_names for each in meant)
         if len(meant) > 1 and not (allows_successors and is_former):
             raise SettingsError(self._name_filter.explain_namesakes(written, map("/".join, by_place)))

@@ -21,7 +21,11 @@ def add_statements(
     is_unattended: bool = False,
     name_filter: NameFilter = NO_NAMES,
 ) -> FactSet:
-    """Return the facts with all statements. Old facts may lack what those name; unattended, that only warns."""
+    """Return the facts with what the owner states in `mkdocs.yml`: applications, exposure, backups and dependencies.
+
+    A wrong name in `dependencies` raises SettingsError, or is only reported if the build `is_unattended`. With
+    `may_be_old`, an unknown name there is no mistake, since the application may be newer than the facts.
+    """
     facts = state_applications(facts, stated.applications, report, name_filter, stated.cluster_names)
     facts = state_exposure(facts, stated.exposure)
     facts = state_backups(facts, stated.backups)
