@@ -52,6 +52,5 @@ def list_post_addresses(project: Project, paths: Collection[str]) -> set[str]:
     posts = [path for path in paths if path.startswith(POSTS) and path.endswith(".md")]
     if not posts:
         return set()
-    docs = project.docs
     blog = project.options_of("blog") or project.options_of("material/blog")
-    return {find_address(path, read_leniently(docs / path), blog).rstrip("/") for path in posts}
+    return {find_address(path, read_leniently(project.docs / path), blog).rstrip("/") for path in posts}

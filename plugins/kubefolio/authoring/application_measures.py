@@ -42,7 +42,10 @@ def list_mentioned(project: Project) -> Iterator[tuple[Place, str]]:
 
 
 def record_mentioned(catalogue: Catalogue, project: Project) -> Catalogue:
-    """Return the catalogue with the mentioned measures, for the history. Those of all applications would swell it."""
+    """Return the catalogue with the measures of single applications that the owner's files mention.
+
+    The history only records those, since the measures of all applications would make it too large.
+    """
     names = {parse_measure_name(name).in_cluster for _, name in list_mentioned(project)}
     return replace(catalogue, mentioned=tuple(sorted(names)))
 

@@ -36,6 +36,7 @@ class NamedPage(NamedTuple):
     path: str
     """Below docs/, like `cluster/applications/wiki/index.md`."""
     cluster: str
+    """The name of its cluster; empty on a site with only one."""
     application: Application
 
     @property
@@ -53,13 +54,17 @@ class ApplicationNames:
         self._prefix = prefix
         self._subject = subject
         self.has_real_names = all(cluster.has_real_names for cluster in edition.clusters)
+        """Whether the real names of all clusters were read, so that an unknown name is surely wrong."""
         self.may_quote = not edition.names or edition.facts.example or is_owners_terminal()
         """Whether the log may have the owner's own words, in which nothing can be masked for sure."""
         self._unmatched: set[str] = set()
+        """The names that `judge` could neither find nor call wrong."""
         self._has_withheld = False
+        """Whether a short name was withheld, because it may mean an unpublished application."""
 
     @cached_property
     def _data_by_cluster(self) -> dict[str, PageData]:
+        """Each cluster's page data, which has the addresses of its applications' pages."""
         return {cluster.name: PageData(cluster.facts) for cluster in self._edition.clusters}
 
     @cached_property
@@ -69,7 +74,12 @@ class ApplicationNames:
         return NameFilter(lambda: names, refer=self.refer) if names else ALL_NAMES
 
     def refer(self, name: str, *, withholds_shared: bool = False) -> str:
-        """Return how this edition spells a name: after its cluster, unless that's the portfolio's."""
+        """Return what this edition calls the application that the owner names, which may be an alias.
+
+        Outside the portfolio's cluster, that's `CLUSTER/NAME`. A hidden application gets an alias that no page has, and
+        an unknown name stays as it is. With `withholds_shared`, a short name that may also mean an unpublished
+        application is treated like a hidden one.
+        """
         spellings = self._spell(name, withholds_shared=withholds_shared)
         listed = [cluster for cluster, spelling in spellings.items() if spelling in self._get_index(cluster)]
         if self._subject in listed:
@@ -83,9 +93,10 @@ class ApplicationNames:
         return next(filter(is_hidden, (*spellings.values(), masked)), name)
 
     def _spell(self, written: str, *, withholds_shared: bool) -> dict[str, str]:
-        """Return each cluster's spelling of a name.
+        """Return what each cluster's facts call the application that the owner names, by cluster.
 
-        `withholds_shared` is for the owner's words about an application, which must not go to a published namesake.
+        With `withholds_shared`, a short name that may also mean an unpublished application becomes `_WITHHELD`, which
+        matches nothing. Otherwise, the owner's words about a private application could land on a public namesake.
         """
         spellers = self._edition.spellers
         spellings = {cluster: speller.refer(written) for cluster, speller in spellers.items()}
@@ -98,6 +109,7 @@ class ApplicationNames:
         return spellings
 
     def _get_index(self, cluster: str) -> Index:
+        """Return a cluster's listed applications, by each name that they go by; empty if they weren't read."""
         return self._edition.spellers[cluster].index
 
     def mask_path(self, path: str) -> str:
@@ -106,7 +118,10 @@ class ApplicationNames:
         return f"{self.filter.mask(stem)}{dot}{suffix}"
 
     def find_all(self, written: str, *, withholds_shared: bool = False) -> list[NamedPage]:
-        """Return the pages of all applications with a name, in any cluster."""
+        """Return the pages of all applications with a name, in any cluster.
+
+        With `withholds_shared`, a short name finds nothing if it may also mean an unpublished application.
+        """
         pages = []
         for cluster, spelling in self._spell(written, withholds_shared=withholds_shared).items():
             root = self._prefix + (f"{CLUSTERS}{cluster}/" if cluster else "")
@@ -120,8 +135,11 @@ class ApplicationNames:
         return self.find_all(name, withholds_shared=True)
 
     def needs_key(self, written: str) -> bool:
-        """Return whether only the alias key keeps a note with this name off a published application's page."""
-        if len(self._data_by_cluster) == 1:  # its snapshot says so itself
+        """Return whether a build without the alias key would show a note with this name on more pages than this one.
+
+        The note may be about a private application, and would then be published on the page of a namesake.
+        """
+        if len(self._data_by_cluster) == 1:  # a single cluster's snapshot records that it has shared names
             return False
         shown = {page.application for page in self.find_for_note(written)}
         without_key = ApplicationNames(replace(self._edition, names=None), self._prefix, self._subject)
@@ -138,13 +156,16 @@ class ApplicationNames:
         return next((page.cluster for page in self.find(written)), self._subject)
 
     def is_public(self, written: str) -> bool:
-        """Return whether a name is known to be no unpublished application's."""
+        """Return whether a name surely isn't private: it has no alias, and is either listed or known not to exist."""
         return bool(if_public(self.refer(written)) and (self.find_all(written) or self.is_wrong(written)))
 
     def is_wrong(self, written: str, cluster: str = "") -> bool:
-        """Return whether no application has a name. Only a build that read all real names can tell."""
+        """Return whether surely no application has a name. Only a build that read all real names can tell.
+
+        The private edition can't judge an alias, since it has no alias key to find out what that stands for.
+        """
         has_real_names = all(speller.cluster.has_real_names for speller in self._list_spellers(written, cluster))
-        is_foreign_alias = not (self._edition.names or if_public(written))  # the private edition has no key
+        is_foreign_alias = not (self._edition.names or if_public(written))
         return has_real_names and not is_foreign_alias and not self._is_known(written, cluster)
 
     def is_in_doubt(self, written: str, cluster: str = "") -> bool:
@@ -152,17 +173,30 @@ class ApplicationNames:
         return not (self._is_known(written, cluster) or self.is_wrong(written, cluster))
 
     def _is_known(self, written: str, cluster: str) -> bool:
-        spellings = (speller.refer(written) for speller in self._list_spellers("", cluster))
+        """Return whether a name means an application in this cluster, or in any if `cluster` is empty.
+
+        A hidden application has no page, but it exists, so the owner made no mistake in naming it.
+        """
+        # Without a name to go by, a cluster in front of `written` doesn't narrow the search. Only `cluster` does.
+        spellers = self._list_spellers(written="", cluster=cluster)
+        spellings = (speller.refer(written) for speller in spellers)  # what each cluster's facts call it
         return bool(self.find(written, cluster)) or is_hidden(*spellings)
 
     def _list_spellers(self, written: str, cluster: str) -> list[Speller]:
-        """Return those of the clusters in which a name should be."""
+        """Return the name lookup (`Speller`) of each cluster in which a name should be.
+
+        That's `cluster`, or else the one that the name begins with, as in `prod/wiki`. If neither is known, it's all.
+        """
         spellers = self._edition.spellers
         named = cluster or written.rpartition("/")[0].partition("/")[0]
         return [spellers[named]] if named in spellers else list(spellers.values())
 
     def judge(self, written: str, cluster: str = "", *, needs_one: bool = False) -> Problem | None:
-        """Return what's wrong with a name, or None. One that can't be judged is kept for `describe_unmatched`."""
+        """Return what's wrong with an application's name as the owner wrote it, or None.
+
+        With `needs_one`, it's also wrong if several applications have it. A name that this build can neither find nor
+        call wrong is kept for `describe_unmatched`.
+        """
         if written == _WITHHELD:
             return Problem(Severity.FAULT, f"an entry {_LEFT_OUT}")
         pages = self.find(written, cluster)
@@ -180,6 +214,7 @@ class ApplicationNames:
         return None
 
     def _spell_alone(self, page: NamedPage) -> str:
+        """Return a name that tells a page's application from its namesakes, after its cluster if that has a name."""
         spelling = spell_alone(self._get_index(page.cluster), page.application)
         return f"{page.cluster}/{spelling}" if page.cluster else spelling
 

@@ -21,7 +21,7 @@ _KEYWORDS = {("style-src", INLINE): "inline styles", ("script-src", INLINE): "at
 
 
 def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated: Sequence[str]) -> Iterator[Problem]:
-    """Yield what a built site can't load, and the setting that allows it."""
+    """Yield advice on what the Content-Security-Policy blocks in a built site, and the setting that allows it."""
     if not measured.site.look and policy.nginx_allows is None:
         return
     allowed = measured.settings.content_security_policy or policy.nginx_allows or {}
@@ -54,7 +54,10 @@ def render_preview_policy(policy: Policy, allowed: Sources) -> str:
 
 @contextmanager
 def show_to_scan(site: Path, allowed: Sources) -> Iterator[None]:
-    """Keep the allowed hosts in a file of the site during its scan: pages only get their policy afterwards."""
+    """Put the allowed hosts into a temporary file of the site, so that the privacy scan checks them too.
+
+    They're published in each page's policy, but that's only added after the scan.
+    """
     file = site / f"{_OPTION}.txt"
     if allowed:
         file.write_text(json.dumps(allowed), "utf-8")

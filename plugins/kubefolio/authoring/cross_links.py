@@ -49,6 +49,7 @@ class CrossLinks:
         self.names = measured.open_names()
         self.notes = Notes(self._written, made, self.names, self._places, moved)
         self._notes_by_link = {link: note for note in self.notes.paths for link in (note, name_original(note))}
+        """Each note's path, by the paths that a link to it can have: its own, and its original's."""
         self.doubts: list[Problem] = []
         """Unknown names that may not be meant for us, or that nothing shows. On their own, they stop no build."""
         if self.notes.has_shared_name:
@@ -59,11 +60,14 @@ class CrossLinks:
         """The owner's pages about an application, by the path of the application's page."""
         for page in written:
             subjects = {subject.path for subject in self._list_subjects(page)}
-            for path in subjects if page.src_uri not in self.notes.paths else ():
+            if page.src_uri in self.notes.paths:  # a note is no page of its own, so nothing can link to it
+                continue
+            for path in subjects:
                 if self.notes.by_page.get(path) != page.src_uri:
                     self.about[path].append(page)
 
     def _name_source(self, path: str) -> str:
+        """Return the file in docs/ that the page at a path is read from, which differs for a translation."""
         return name_source(self._written[path], self._docs) if path in self._written else path
 
     def _list_subjects(self, page: SiteFile) -> Iterator[NamedPage]:
@@ -100,7 +104,10 @@ class CrossLinks:
         yield from filter(None, map(self._name_missing_page, files))
 
     def _name_missing_page(self, file: str) -> str:
-        """Return the application whose page would have this path, unless the site has that page."""
+        """Return `NAME` or `CLUSTER/NAME` if a path looks like an application's page that the site lacks; else empty.
+
+        The link may still be good: this edition may have that application's page under another name.
+        """
         is_known = file in self._made or file in self._written or file in self._moved
         page = _APPLICATION_PAGE.fullmatch(file.removeprefix(self._places.folder))
         if is_known or not page or not file.startswith(self._places.folder):
@@ -129,10 +136,12 @@ class CrossLinks:
         """Return a page whose links to applications and notes lead to pages. Links in HTML need its `address`."""
 
         def find_file(target: str) -> str | None:
+            """Return the new target of a Markdown link, relative to this page's file; None if it leads nowhere."""
             page = self._find_page(target, path)
             return relative(folder_of(path), page) if page and page != target else page
 
         def find_url(target: str) -> str | None:
+            """Return the URL for an `app:` link in HTML, which the engine doesn't convert. Other links stay."""
             if address is None or not target.startswith(_SCHEME):
                 return target
             page = self._find_page(target, path)
@@ -140,7 +149,7 @@ class CrossLinks:
 
         names_note = any(link.rpartition("/")[2] in markdown for link in self._notes_by_link)
         if not (names_note or _SCHEME in markdown or ("/index.md" in markdown and _APPLICATION_PAGE.search(markdown))):
-            return markdown
+            return markdown  # it has no such link, so spare the parsing
         return rewrite_html_links(rewrite_links(markdown, find_file), find_url)
 
     def _find_page(self, target: str, path: str) -> str | None:
@@ -156,6 +165,10 @@ class CrossLinks:
         return self._find_application(name, target, path) if name else target
 
     def _find_application(self, name: str, target: str, path: str) -> str | None:
+        """Return the path of the one generated page of an application, or None.
+
+        If the name is wrong or ambiguous, warn at each line where the page at `path` has the link's `target`.
+        """
         pages = self.names.find(name)
         if len(pages) == 1:
             return pages[0].path if pages[0].path in self._made else None
@@ -165,6 +178,7 @@ class CrossLinks:
 
 
 def _list_in_front_matter(text: str) -> list[str]:
+    """Return the names under `applications:` in a page's front matter, which has a list or a text with commas."""
     listed = split_front(text)[0].get("applications") if "applications" in text else None
     if isinstance(listed, str):
         listed = listed.replace(",", " ").split()

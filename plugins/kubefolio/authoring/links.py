@@ -37,7 +37,7 @@ def resolve_link(target: str, folder: str) -> str:
 
 
 def is_below(path: str, paths: Collection[str]) -> bool:
-    """Return whether some paths have `ALL_BELOW` for one of a path's folders."""
+    """Return whether `paths` has an entry like `folder/**` for one of the folders that a path is in."""
     return any(f"{path[: slash.end()]}{ALL_BELOW}" in paths for slash in re.finditer("/", path))
 
 
@@ -46,6 +46,7 @@ def list_targets(markdown: str) -> list[str]:
     targets = []
 
     def note(target: str) -> str:
+        """Record a target, and leave its link as it is."""
         targets.append(target)
         return target
 
@@ -54,7 +55,11 @@ def list_targets(markdown: str) -> list[str]:
 
 
 def rewrite_links(markdown: str, retarget: Retarget) -> str:
-    """Return a page with new targets for its Markdown links and images."""
+    """Return a page with the targets that `retarget` gives its Markdown links and images.
+
+    If it gives None, a link becomes its text. A definition like `[label]: target` then goes, and the links with its
+    label become text too.
+    """
     dropped_labels = set()
     for definition in _find_from_end(_DEFINITION, markdown):
         changed = _retarget(markdown, definition, retarget)
@@ -76,7 +81,10 @@ def rewrite_links(markdown: str, retarget: Retarget) -> str:
 
 
 def rewrite_html_links(markdown: str, retarget: Retarget) -> str:
-    """Return a page with new targets for the links and media in its HTML."""
+    """Return a page with the targets that `retarget` gives the links and media in its HTML.
+
+    If it gives none, the element's tags go, and its content stays. An autolink like `<https://…>` goes as a whole.
+    """
     for element in _find_from_end(_ELEMENT, markdown):
         if element["url"] and retarget(element["url"].partition("#")[0]) is None:
             markdown = _replace(markdown, element.span(), "")
@@ -98,15 +106,18 @@ def _find_from_end(pattern: re.Pattern[str], markdown: str) -> list[re.Match[str
 
 
 def _retarget(markdown: str, link: re.Match[str], retarget: Retarget) -> str | None:
+    """Return a page with a new target for one link or definition in it; None if `retarget` drops that link."""
     span = link.span("spaced" if link["spaced"] else "target")
     target = retarget(markdown[slice(*span)])
     return None if target is None else _replace(markdown, span, target)
 
 
 def _normalise(label: str) -> str:
+    """Return a link's label as Markdown compares it: whatever its case and spacing."""
     return " ".join(label.lower().split())
 
 
 def _replace(markdown: str, span: tuple[int, int], new: str) -> str:
+    """Return a text with `new` in place of the characters in a span."""
     start, end = span
     return markdown[:start] + new + markdown[end:]

@@ -27,7 +27,11 @@ def describe_macro_mistake(project: Project, page: str, text: str) -> Problem:
 
 
 def place_macro_mistake(project: Project, page: str, mistake: Problem) -> list[Problem]:
-    """Return a mistake once for each macro of the page that has it, with that macro's line."""
+    """Return a mistake once for each macro of the page that has it, with that macro's line.
+
+    The macros are found by the words of the message. A syntax error, or a macro that's only in code, comes once with
+    advice on `{% raw %}`, as it may be another program's template. If no macro fits, there's no line.
+    """
     docs = project.docs
     file = docs / page
     text = file.read_text("utf-8", "replace") if file.is_file() else ""
@@ -53,7 +57,7 @@ def place_macro_mistake(project: Project, page: str, mistake: Problem) -> list[P
 
 
 def _make_environment(project: Project) -> Environment:
-    """Return an environment with the site's delimiters."""
+    """Return a Jinja environment with the delimiters that the site's macros plugin uses, such as `{{`."""
     options = list_plugins(project.config).get("macros") or {}
     delimiters = {key.removeprefix("j2_"): value for key, value in options.items() if key.endswith("_string") and value}
     return Environment(autoescape=True, **delimiters)
@@ -68,7 +72,7 @@ def _list_tags(text: str, environment: Environment) -> list[re.Match[str]]:
 
 
 def _blank_pasted(text: str, environment: Environment) -> str:
-    """Blank the code of a page, except for the tags with our names."""
+    """Return a page with its code blanked, which may have other programs' templates. Tags with our names stay."""
     own_text = blank_code(text, keeps_comments=True)
     for tag in _list_tags(text, environment):
         if uses_our_names(tag[0]):
@@ -77,7 +81,11 @@ def _blank_pasted(text: str, environment: Environment) -> str:
 
 
 def _find_macros(text: str, problem: str, environment: Environment) -> list[re.Match[str]]:
-    """Return the macros with the names and indexes that the problem quotes, as far as any has them; or the only one."""
+    """Return the macros of a text that the message `problem` is likely about.
+
+    Each name or index that it quotes narrows the choice, as does an option that it says is missing, unless no macro
+    would be left. A text's only macro is always chosen.
+    """
     macros = _list_tags(text, environment)
     found = macros if len(macros) == 1 else []
     for name, index in _QUOTED.findall(problem.partition("Did you mean")[0]):
@@ -89,8 +97,12 @@ def _find_macros(text: str, problem: str, environment: Environment) -> list[re.M
 
 
 def locate_in_page(page: Path, source: str, position: int) -> int:
-    """Return the line of a page for a position in what Jinja got of it, without front matter; 0 if it's elsewhere."""
+    """Return the line in a page's file for a position in `source`, the text that Jinja got; 0 if the file lacks it.
+
+    That text has no front matter, and hooks may have changed it, so the line is found by its content.
+    """
     given = source.split("\n")
     index = source.count("\n", 0, position)
     numbers = [number for number, line in enumerate(read_leniently(page).split("\n"), 1) if line == given[index]]
-    return next(iter(numbers[given[:index].count(given[index]) :]), 0)
+    equal_lines_above = given[:index].count(given[index])
+    return next(iter(numbers[equal_lines_above:]), 0)

@@ -46,15 +46,21 @@ class BuildSoFar(Protocol):
 
     measured: MeasuredSite
     places: Places
+    """Where the generated pages are."""
     left_out: LeftOut
     prose: Prose
+    """What Markdown can refer to, and the warnings about the owner's pages."""
     portfolio: Portfolio
+    """Renders the blocks and layouts of the portfolio."""
     reference: ReferenceBlocks
     links: CrossLinks
 
 
 def offer_measures(build: BuildSoFar, measured: MeasuredSite, *, keeps_tables: bool) -> Prose:
-    """Return what Markdown can refer to in a site without pages."""
+    """Return the `Prose` through which Markdown reaches measures and macros, before the owner's pages are known.
+
+    Its callbacks look into `build` only when a page is rendered. `offer_claims` adds the claims later.
+    """
     return Prose(
         verdicts={},
         measured=measured.measurements,
@@ -90,7 +96,10 @@ def _frame(build: BuildSoFar, page: str) -> tuple[Markup, Markup]:
 
 
 def _adapt(build: BuildSoFar, html: str, page: str) -> Markup:
-    """Return HTML of ours with links to where the generated pages are, for the page at an address."""
+    """Return generated HTML with its links adjusted to where this site has the generated pages.
+
+    `page` is the address of the page that shows the HTML.
+    """
     return Markup(build.places.adapt(html, page))  # noqa: S704  # it was HTML before
 
 
@@ -112,16 +121,19 @@ def list_macros(
     """Return the macros by name; `page` returns the address of the current page, `path` its path in docs/."""
 
     def measure(name: str) -> MeasureInProse:
+        """Return a measure by its name, with its link for the current page."""
         with use_language(build.measured.site.language):
             taken = find(build.prose.measured, name, "measure", "The Measures page lists them")
             return MeasureInProse(taken, Markup(build.prose.link_measure(taken, page())))  # noqa: S704  # ours
 
     def claim(name: str) -> Markup:
+        """Return the sentence of the claim with this ID, as a `claim:` link."""
         claimed = find(build.prose.verdicts, name, "claim", "Add it to claims.yml").claim
         with use_language(build.measured.site.language):
             return Markup('<a href="claim:{}">{}</a>').format(claimed.id, encode(claimed.sentence))
 
     def portfolio(block: str = "", /, **options: Any) -> Markup:  # noqa: ANN401  # each block checks its own
+        """Return the HTML of a block. Its name is the first argument, or else the `name` option."""
         name = block or options.pop("name", "")
         try:
             html = _render_block(build, name, options, page(), path())
@@ -130,6 +142,7 @@ def list_macros(
         return _adapt(build, html, page())
 
     def doubt(source: str, positions: Sequence[int]) -> None:
+        """Advise on code that may or may not be a macro, at some positions in the text that Jinja got of the page."""
         first, *others = (locate_in_page(build.left_out.docs / path(), source, position) for position in positions)
         place = Place(f"docs/{build.links.names.mask_path(path())}", first)
         more = f". Likewise at line {', '.join(map(str, others))}" if any(others) else ""
@@ -142,6 +155,7 @@ def _render_block(build: BuildSoFar, name: str, options: dict[str, Any], page: s
     """Return a block of `portfolio()` for the page with this address and path."""
 
     def report(mistakes: Iterable[Problem]) -> None:
+        """Add each mistake to the build's warnings, with the line of the macro that has it."""
         for mistake in mistakes:
             build.prose.warnings += place_macro_mistake(build.measured.project, path, mistake)
 
@@ -151,13 +165,16 @@ def _render_block(build: BuildSoFar, name: str, options: dict[str, Any], page: s
     view = options.pop("view", "")
     applications = options.pop("applications", ())
     html = _draw(build, portfolio, view, applications, page) if name == "diagram" else portfolio.block(name, page)
-    for option in options:
+    for option in options:  # any that's left is unknown
         raise PageError(f"it has no option '{option}'. Remove that")
     return html
 
 
 def _draw(build: BuildSoFar, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:
-    """Return a diagram. An unknown name is a warning, so that a renamed application freezes no site."""
+    """Return a diagram of some applications, which come as a list or as a text with commas.
+
+    An unknown name is only a warning, so that renaming an application doesn't stop the site from being updated.
+    """
     names = applications.replace(",", " ").split() if isinstance(applications, str) else list(map(str, applications))
     for problem in filter(None, map(build.links.names.judge, names)):
         build.prose.warnings.append(place_macro_mistake(build.measured.project, portfolio.current_file, problem)[0])
@@ -170,6 +187,7 @@ def list_variables(build: BuildSoFar, page: Callable[[], str]) -> dict[str, obje
     facts = {
         cluster.name: wrap_facts(cluster, build.measured.site, page) for cluster in build.measured.edition.clusters
     }
+    # The only cluster of a site has no name.
     variables: dict[str, object] = {"facts": facts[""]} if "" in facts else {"clusters": facts}
     variables[LANGUAGE_VARIABLE] = build.measured.site.language
     variables[WITHHELD_VARIABLE] = lambda path: path in build.left_out.withheld
@@ -177,7 +195,7 @@ def list_variables(build: BuildSoFar, page: Callable[[], str]) -> dict[str, obje
 
 
 def list_data(measured: MeasuredSite, portfolio: Portfolio, made: Sequence[File], policy: Policy) -> dict[str, Any]:
-    """Return the variables of our templates."""
+    """Return the variables of kubefolio's theme templates. `made` has the generated files."""
     return {
         "is_example": measured.subject.facts.example,
         "profile": measured.profile,

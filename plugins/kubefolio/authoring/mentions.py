@@ -18,12 +18,16 @@ TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"
 
 
 def find_mentions(project: Project, known: Collection[KnownValue], names: Names) -> list[PrivateMention]:
-    """Return each line and path of the owner's published files that has one of these names."""
+    """Return each line and path of the owner's published files that has one of the `known` names, pages first.
+
+    A mention in a file's path has line 0. Each comes with the entry by which the owner can accept it.
+    """
     index = KnownIndex(known)
     mentions = []
     for file, path_words, text in read_own_words(project) if known else ():
         for number, line in enumerate((path_words, *text.split("\n"))):
-            for name in sorted({value.value for value, _, _ in index.find(line.encode(errors="replace").lower())}):
+            found = index.find(line.encode(errors="replace").lower())
+            for name in sorted({value.value for value, _, _ in found}):
                 entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
                 mentions.append(PrivateMention(name, Place(file, number), " ".join(line.split()), entry))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
@@ -33,7 +37,9 @@ def find_lines(project: Project, known: Collection[KnownValue]) -> Iterator[Plac
     """Yield each line of the owner's published pages that has one of these names."""
     index = KnownIndex(known)
     for page, _, text in read_own_words(project) if known else ():  # without what only addresses us, as `app:` does
-        for line, words in enumerate(text.lower().splitlines() if page.endswith(".md") else (), 1):
+        if not page.endswith(".md"):
+            continue
+        for line, words in enumerate(text.lower().splitlines(), 1):
             if any(index.find(words.encode())):
                 yield Place(page, line)
 
@@ -44,12 +50,15 @@ def find_unapproved_lines(project: Project, edition: Edition) -> Iterator[Place]
 
 
 def describe_mention(name: str, file: str, line: str) -> str:
-    """Return the text whose alias accepts a name in one line."""
+    """Return the text that identifies one mention of a name. Its alias is the entry that accepts this mention."""
     return f"{name} in {file}: {line}"
 
 
 def split_by_mention(leaks: Iterable[Leak], mentions: Collection[PrivateMention]) -> Iterator[Leak]:
-    """Yield the leaks, and in place of a name's, one that the owner can accept for each line with that name."""
+    """Yield the leaks, with that of a name split into one for each line that mentions it.
+
+    The owner can then accept each line on its own. All other leaks stay as they are.
+    """
     for leak in leaks:
         own = [mention for mention in mentions if mention.name == leak.value and leak.kinds == {"name"}]
         for mention in own:

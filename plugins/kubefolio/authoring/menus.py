@@ -24,17 +24,21 @@ _ITEM = re.compile(r"(?P<bullet>(?P<indent>\s*)(?:[-*+]|\d+\.)\s+)(?:\[(?P<title
 
 
 def prune_menu(entry: object, paths: Collection[str], folder: str = "") -> Any:  # noqa: ANN401  # as YAML gives it
-    """Return the menu of a folder without some pages, and without the sections that have nothing else."""
+    """Return a menu entry without the pages in `paths`, and without the sections that this leaves empty.
+
+    The entry is a list, a mapping by title, or a path relative to `folder`. A path that goes becomes None.
+    """
     if isinstance(entry, list):
         return [kept for item in entry if (kept := prune_menu(item, paths, folder))]
     if isinstance(entry, dict):
         return {title: kept for title, item in entry.items() if (kept := prune_menu(item, paths, folder))}
-    path = posixpath.normpath(posixpath.join(folder, re.split("[#*]", str(entry))[0])).lstrip("/")
+    target = re.split("[#*]", str(entry))[0]  # without an anchor or a wildcard
+    path = posixpath.normpath(posixpath.join(folder, target)).lstrip("/")
     return None if path in paths or f"{path}/" in paths or is_below(path, paths) else entry
 
 
 def prune_menu_files(docs: Path, config: Mapping[str, Any], paths: Collection[str]) -> Iterator[tuple[str, str]]:
-    """Yield path and text of each plugin's menu file in docs/, without some pages."""
+    """Yield path and new text of each menu plugin's file in docs/, without its entries for the pages in `paths`."""
     plugins = list_plugins(config)
     names = [(plugins[name] or {}).get(*option) for name, option in _MENU_FILES.items() if name in plugins]
     for path in list_docs(docs) if names and paths else ():
@@ -53,9 +57,12 @@ def prune_menu_files(docs: Path, config: Mapping[str, Any], paths: Collection[st
 
 
 def _prune_list(markdown: str, paths: Collection[str], folder: str) -> str:
-    """Return a menu in Markdown without some pages. It's read from the end, so children come before their section."""
+    """Return literate-nav's Markdown menu for a folder, without the pages in `paths` and without empty sections.
+
+    It's read from the end, so that it's known at each section whether any of its children stayed.
+    """
     kept = []
-    depth_below = 0
+    depth_below = 0  # the indent of the nearest item below that stayed
     for line in reversed(markdown.split("\n")):
         item = _ITEM.match(line)
         if not item:
@@ -64,7 +71,7 @@ def _prune_list(markdown: str, paths: Collection[str], folder: str) -> str:
         target = item["link"] or item["text"] or ""
         if (item["link"] or "*" in target) and prune_menu(target, paths, folder):
             kept.append(line)
-        elif depth_below > len(item["indent"]):
+        elif depth_below > len(item["indent"]):  # a section with children stays, without a link
             kept.append(item["bullet"] + (item["title"] or target))
         else:
             continue
@@ -78,7 +85,10 @@ def has_menu_plugin(config: Mapping[str, Any]) -> bool:
 
 
 def add_to_menu(nav: list[Any], path: str, titles: Mapping[str, str], above: str = "") -> list[Any]:
-    """Return the menu of the folder `above` with one more page, in its own folder's section. `titles` translates."""
+    """Return a menu with one more page, in the section of the page's folder, which is added if there's none.
+
+    `titles` translates the title of a new section. `above` is the folder that `nav` is the menu of, as it recurses.
+    """
     name, is_deeper, _ = path.removeprefix(above).partition("/")
     if not is_deeper:
         return [*nav, path]

@@ -16,7 +16,11 @@ _IN_PROSE = re.compile(rf"(?:{BEFORE_TARGET}|(?P<label>\[[^][]+\]):\s*<?)measure
 
 
 def find_measures(page: str, config: Mapping[str, Any] | None = None, engine: str = "mkdocs") -> list[str]:
-    """Return the names of the measures that a page shows. Without `mkdocs.yml`, it has macros and all extensions."""
+    """Return the names of the measures that a page's Markdown shows, in links, front matter or macros.
+
+    `config` is the site's configuration, which says what counts as code and whether macros run. Without it, macros and
+    all Markdown extensions count as enabled.
+    """
     if "measure" not in page:
         return []
     front, body = split_front(page)
@@ -29,12 +33,15 @@ def find_measures(page: str, config: Mapping[str, Any] | None = None, engine: st
 
 
 def _is_used(label: str | None, prose: str) -> bool:
-    """Return whether a link isn't the target of a reference, or its label is in the text a second time."""
+    """Return whether a link shows on the page. One without a label is inline, and always does.
+
+    A definition like `[label]: measure:x` only shows if the text has its label a second time.
+    """
     return not label or prose.lower().count(label.lower()) > 1
 
 
 def _list_texts(value: object, key: object = None) -> Iterator[str]:
-    """Yield the texts in front matter, where a `measure` key is as good as a link."""
+    """Yield all strings in front matter, at any depth. The value of a `measure` key comes as links to its measures."""
     if isinstance(value, str) and key == "measure":
         yield from (f"[](measure:{name})" for name in list_names(value))
     elif isinstance(value, str):
@@ -55,6 +62,7 @@ def _list_extensions(config: Mapping[str, Any], engine: str) -> list[str]:
 
 
 def _runs_macros(config: Mapping[str, Any], front: Mapping[str, Any]) -> bool:
+    """Return whether a site runs macros in the page with this front matter, which can override the site's default."""
     plugins = list_plugins(config)
     if "macros" not in plugins and "macros" not in str(config.get("markdown_extensions")):
         return False

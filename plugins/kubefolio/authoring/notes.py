@@ -20,17 +20,19 @@ class Notes:
     def __init__(
         self, written: Iterable[str], made: Collection[str], names: ApplicationNames, places: Places, moved: Moved
     ) -> None:
-        """Take the paths of the owner's pages and of the generated ones."""
+        """Find the notes among the `written` pages, and which of the generated (`made`) pages shows each."""
         self.by_page: dict[str, str] = {}
         """The path of its note, by the path of a generated page."""
         self.paths = set[str]()
         """All notes, also those that no page shows."""
         self.mistakes: list[Problem] = []
+        """A problem for each note that is named after no application."""
         self.has_shared_name = False
         """Whether a note's name means both a published and an unpublished application."""
         for path in sorted(written):
             page = f"{name_original(path).removesuffix('.md')}/index.md"
-            if page in made and f"/{page}".endswith(f"/{ARCHITECTURE}index.md") and APPLICATIONS not in page:
+            is_architecture = f"/{page}".endswith(f"/{ARCHITECTURE}index.md") and APPLICATIONS not in page
+            if page in made and is_architecture:
                 self.by_page[page] = path
                 if not places.index:  # else `architecture.html` is a page of its own too
                     self.paths.add(path)
@@ -42,9 +44,13 @@ class Notes:
         self.by_page = {page: path for page, path in self.by_page.items() if page in made}
 
     def _attach(self, path: str, names: ApplicationNames, places: Places, moved: Moved) -> None:
-        """Give a note to the pages of its application. One with a former or a shared name gives way to any other."""
+        """Assign the note at a path to the pages of the application that it's named after, or record a wrong name.
+
+        If the application was regrouped, its successors get the note. Of several notes for one page, the one with the
+        page's own name wins, and otherwise the first.
+        """
         name = name_note(path)
-        if not names.find_all(name):
+        if not names.find_all(name):  # it may be a translation, like `wiki.es.md`
             name = name_note(name_original(path))
         pages = [page.path for page in names.find_for_note(name)]
         pages += moved.get(f"{places.folder}{APPLICATIONS}{names.refer(name)}/index.md", ())
@@ -57,7 +63,11 @@ class Notes:
             self.mistakes.append(problem.at(Place(f"docs/{names.mask_path(path)}")))
 
     def _attach_by_place(self, path: str, names: ApplicationNames, places: Places) -> None:
-        """Show `apps/NAMESPACE/NAME.md` as a note too. It stays a page, whose address would reveal an alias."""
+        """Assign `apps/NAMESPACE/NAME.md` to its application's page, unless that has a note already.
+
+        The file stays a page of its own too. An application with an alias doesn't get it, since the address of that
+        page would reveal the real name.
+        """
         written = name_original(path).removeprefix(f"{places.folder}{NOTES}").removesuffix(".md")
         for page in names.find_for_note(written) if if_public(names.refer(written)) else ():
             self.by_page.setdefault(page.path, path)

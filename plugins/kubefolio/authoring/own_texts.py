@@ -50,11 +50,10 @@ _MAX_BYTES = 4 << 20
 
 
 def _read_public_config(project: Project, private: Collection[str]) -> dict[str, Any]:
-    """Return `mkdocs.yml` without the menu's entries for private pages, and without the patterns for them."""
-    config = project.config
-    plugins = list_plugins(config)
+    """Return the site's configuration without what names private files: their menu entries, and `private_docs`."""
+    plugins = list_plugins(project.config)
     plugins[PLUGIN] = {**(plugins.get(PLUGIN) or {}), "private_docs": ""}
-    return dict(config) | {"nav": prune_menu(config.get("nav"), private), "plugins": plugins}
+    return dict(project.config) | {"nav": prune_menu(project.config.get("nav"), private), "plugins": plugins}
 
 
 def read_own_texts(project: Project, site: Path) -> Iterator[str]:
@@ -63,7 +62,6 @@ def read_own_texts(project: Project, site: Path) -> Iterator[str]:
     The built site's 404 page counts too: it has the frame of all pages, with what the environment and plugins add.
     """
     base = project.folder
-    docs = project.docs
     private = list_private(project)
     files = _list_settings(base)
     if private and project.config_file in files:
@@ -74,7 +72,7 @@ def read_own_texts(project: Project, site: Path) -> Iterator[str]:
     files.append(site / "404.html")
     for folder in project.published_folders:
         for path in list_docs(folder):
-            if folder == docs and path in private:
+            if folder == project.docs and path in private:
                 continue
             yield path
             if path.endswith(SUFFIXES):
@@ -94,7 +92,9 @@ def read_prose(project: Project) -> Iterator[str]:
             yield syntax.sub(" ", text)
     config = _read_public_config(project, private)
     titles = {option: config.get(option) for option in ("site_name", "site_description", "copyright", "nav")}
-    menu = yaml.safe_dump(json.loads(json.dumps(titles, default=str)), allow_unicode=True, width=_MAX_BYTES)
+    plain_titles = json.loads(json.dumps(titles, default=str))  # only types that `safe_dump` takes
+    menu = yaml.safe_dump(plain_titles, allow_unicode=True, width=_MAX_BYTES)
+    # Readers see neither the paths of the pages nor the names of the options.
     yield re.sub(r"[\w/-]+\.md\b|^\w+:(?: null)?", "", _blank_starter("mkdocs.yml", menu), flags=re.MULTILINE)
 
 
@@ -113,13 +113,18 @@ def read_own_words(project: Project) -> Iterator[tuple[str, str, str]]:
 
 
 def _unpack(file: Path) -> str:
+    """Return the text in a large or compressed file, without its binary parts; empty if it can't be read."""
     with suppress(Unreadable):  # the gate reports it
         return "".join(block.data.decode(errors="ignore") for block in read_blocks(file) if b"\0" not in block.data)
     return ""
 
 
 def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str, str]:
-    """Return a file's path in docs/ and its text, without what `init` wrote and what addresses us. Lines stay."""
+    """Return the words that the owner wrote for readers in a file's path and in its text.
+
+    What `kubefolio init` wrote goes, as do `TODO:` notes, links to `private` files, the keys of front matter, and
+    instructions such as macros. Lines keep their numbers. The path is empty if it's from `init` or outside docs/.
+    """
     path = file.removeprefix("docs/")
     if file.endswith(_PROSE):
         text = unlink_drafts(blank_todos(text), path, private)
@@ -128,6 +133,7 @@ def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str
     without_code = text[:front_end] + blank_code(text[front_end:]) if file.endswith(".md") else text
 
     def blank(instruction: re.Match[str]) -> str:
+        """Return only the line breaks of an instruction, unless it's an example in code, which readers see."""
         is_example = without_code[instruction.start()] == " "
         return instruction[0] if is_example else "\n" * instruction[0].count("\n")
 
@@ -140,19 +146,20 @@ def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str
 
 
 def _blank_starter(file: str, text: str) -> str:
+    """Return a file's text with an empty line for each line that `kubefolio init` writes, as that's not the owner's."""
     ours = {line.strip() for line in read_starter().get(file, "").splitlines()}
     ours |= list_starter_lines()
     return "\n".join("" if line.strip() in ours else line for line in text.split("\n"))
 
 
 def read_inputs(project: Project) -> Iterator[bytes]:
-    """Yield all of the owner's that can reach the site: files and their paths, settings with their variables, code."""
+    """Yield everything of the owner's that can reach the public site: configuration, code, files and their paths."""
     base = project.folder
     config = project.config
-    docs = project.docs
-    private = {docs / path for path in list_private(project)}
+    private = {project.docs / path for path in list_private(project)}
     yield str(config).encode()
-    for path in (*_list_settings(base), *base.glob("*.py"), *(base / str(hook) for hook in config.get("hooks") or ())):
+    hooks = (base / str(hook) for hook in config.get("hooks") or ())
+    for path in (*_list_settings(base), *base.glob("*.py"), *hooks):
         yield _read_without_comments(path).encode()
     for folder in project.published_folders:
         for _, text in _read_published(folder, base, private):
@@ -165,7 +172,7 @@ def read_inputs(project: Project) -> Iterator[bytes]:
 
 
 def open_own_files(project: Project, known: Iterable[KnownValue], decisions: Decisions) -> OwnFiles:
-    """Return the files in which the owner can have written what the gate finds."""
+    """Return the owner's non-private files with a search for the `known` values, to trace a leak to its source."""
     docs = project.docs
     search = Search(known, Publisher(decisions))
     private = {docs / path for path in list_private(project)}
@@ -195,7 +202,10 @@ def _read_without_comments(path: Path) -> str:
 
 
 def _list_settings(base: Path) -> list[Path]:
-    """Return the files beside `mkdocs.yml` that may have settings. A dump has the cluster's names, not the owner's."""
+    """Return the YAML and TOML files in the site's folder that may have settings, except for `public.yml`.
+
+    Kubernetes manifests don't count: the names in a dump are the cluster's, and not the owner's words.
+    """
     files = [path for path in sorted(base.glob("*.*")) if path.suffix in _SETTINGS and path.name != FILE]
     return [path for path in files if (text := _read_text(path)) and not _MANIFEST.search(text)]
 
@@ -222,4 +232,5 @@ def _read_text(path: Path) -> str:
 
 
 def _name(path: Path, base: Path) -> str:
+    """Return a path relative to `base`, with forward slashes on every system."""
     return Path(os.path.relpath(path, base)).as_posix()

@@ -36,7 +36,7 @@ Moved = Mapping[str, Sequence[str]]
 
 
 def _choose_successor(paths: Sequence[str]) -> str:
-    """Return the only page, else the list that has them all."""
+    """Return the page that replaces a regrouped application's: its only successor, or else their folder's index."""
     return paths[0] if len(paths) == 1 else f"{posixpath.commonpath(paths)}/index.md"
 
 
@@ -46,7 +46,10 @@ def _list_rivals(address: str) -> tuple[str, ...]:
 
 
 def give_way_to_own_metrics(places: Places, clusters: Fleet, is_owners: Callable[[str], object]) -> Places:
-    """Return the places without the Metrics page if the owner has a file at its address."""
+    """Return the places without the generated Metrics page if the owner has a file at its address.
+
+    `is_owners` says whether a path in docs/ is the owner's. The page stays if it's the only generated one.
+    """
     roots = [f"clusters/{cluster.name}/" if cluster.name else "" for cluster in clusters]
     if not any(is_owners(path) for root in roots for path in _list_rivals(f"{places.folder}{root}{METRICS}")):
         return places
@@ -76,7 +79,7 @@ def follow_moves_in_nav(nav: Any, docs: Path, moved: Moved) -> Any:  # noqa: ANN
     listed = set(_list_paths(nav))
 
     def follow(entry: object) -> object:
-        """Return None for an entry of which nothing is left."""
+        """Return an entry with its old pages replaced; None if nothing is left of it."""
         if entry and isinstance(entry, list):
             return [item for item in map(follow, entry) if item] or None
         if isinstance(entry, dict):
@@ -94,6 +97,7 @@ def follow_moves_in_nav(nav: Any, docs: Path, moved: Moved) -> Any:  # noqa: ANN
 
 
 def _list_paths(entry: object) -> Iterator[object]:
+    """Yield the target of each entry in a navigation, at any depth."""
     if isinstance(entry, dict):
         yield from _list_paths(list(entry.values()))
     elif isinstance(entry, list):
@@ -108,6 +112,7 @@ def follow_moves_in_links(markdown: str, page: str, docs: Path, moved: Moved) ->
     folder = posixpath.dirname(page)
 
     def follow(link: re.Match[str]) -> str:
+        """Return a link that leads to the successor if its page has moved. A link in code stays."""
         path = posixpath.normpath(posixpath.join(folder, link["path"]))
         if path not in moved or blank_code(markdown)[link.start()] == " ":
             return link[0]
@@ -118,7 +123,10 @@ def follow_moves_in_links(markdown: str, page: str, docs: Path, moved: Moved) ->
 
 
 def redirect_moved(moved: Moved, paths: Collection[str]) -> Iterator[File]:
-    """Yield a redirect at the old address of each regrouped application, if that's free."""
+    """Yield a redirect from each regrouped application's old address to its successor.
+
+    `paths` has the site's files. There's no redirect if they lack the successor, or if one has the old address.
+    """
     for old_page, successors in moved.items():
         new_page = _choose_successor(successors)
         source = old_page.removesuffix("index.md")

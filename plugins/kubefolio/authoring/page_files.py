@@ -24,7 +24,7 @@ def is_hidden(path: str) -> bool:
 
 
 def read_leniently(path: Path) -> str:
-    """Return the text of a file, or none: if it's public, what's wrong with it is reported later."""
+    """Return the text of a file; empty if it can't be read. For a public file, a later step reports that."""
     try:
         return path.read_text("utf-8-sig", "replace")
     except OSError:

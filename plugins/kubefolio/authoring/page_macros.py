@@ -54,11 +54,10 @@ def may_name_facts(markdown: str) -> bool:
 
 def may_own_macros_read_facts(project: Project) -> bool:
     """Return whether the owner's macros may read cluster data. They may if some of their code is in other files."""
-    config = project.config
-    plugins = list_plugins(config)
+    plugins = list_plugins(project.config)
     options = plugins.get("macros") or {}
     module = project.folder / str(options.get("module_name") or "main")
-    if "macros" not in plugins or config.get("hooks") or options.get("modules") or module.is_dir():
+    if "macros" not in plugins or project.config.get("hooks") or options.get("modules") or module.is_dir():
         return True
     file = Path(f"{module}.py")
     code = file.read_text("utf-8", errors="replace") if file.is_file() else ""

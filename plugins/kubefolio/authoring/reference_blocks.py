@@ -36,6 +36,7 @@ class ReferenceBlocks:
     """Renders those blocks for one build. A name that the cluster lacks is a warning, so a renaming freezes no site."""
 
     def __init__(self, measured: MeasuredSite, report: ReportProblems, names: ApplicationNames | None = None) -> None:
+        """Take the site, where to report advice that's about no single page, and a name lookup to share, if any."""
         self._measured = measured
         self._names = names or measured.open_names()
         self._report = report
@@ -48,14 +49,15 @@ class ReferenceBlocks:
         return {name: page_data_of(cluster, measured.site, NO_CLAIMS, {}) for name, cluster in clusters.items()}
 
     def render(self, block: str, options: Mapping[str, object], page: str, report: ReportProblems) -> Markup:
-        """Return a block for the page at this URL, or raise PageError if no cluster could answer its options."""
+        """Return the HTML of a block for the page at the URL `page`.
+
+        `block` is "application", a reference list, or a kind from the `kinds` option. Names that the cluster lacks go
+        to `report`. An option that's wrong whatever the cluster has raises a PageError.
+        """
         is_list = block != "application"
         is_kind = block not in BLOCKS
-        _check_known(
-            "option",
-            options,
-            ("application", "namespace", "columns", "cluster") if is_list else ("name", "namespace", "cluster"),
-        )
+        allowed = ("application", "namespace", "columns", "cluster") if is_list else ("name", "namespace", "cluster")
+        _check_known("option", options, allowed)
         columns = _split(options.get("columns"))
         names = _split(options.get("application" if is_list else "name"))
         namespaces = _split(options.get("namespace"))
@@ -79,10 +81,11 @@ class ReferenceBlocks:
             if is_list:
                 of = chosen if names else None
                 return _render_list(page_data, block, page, of, namespaces=namespaces, columns=columns, unknown=unknown)
-            chosen = [each for each in chosen if each.namespace in (namespaces or [each.namespace])]
+            chosen = [each for each in chosen if not namespaces or each.namespace in namespaces]
             return _render_applications(page_data, chosen, page, unknown)
 
     def _check_kind(self, name: str) -> None:
+        """Raise a PageError unless the `kinds` option has this kind, with a similar name if there is one."""
         kinds = self._measured.catalogue.kinds
         if name not in kinds:
             problem = suggest("kind", name, kinds)
@@ -91,7 +94,10 @@ class ReferenceBlocks:
     def _choose_columns(
         self, page_data: PageData, key: str, columns: Sequence[str], report: ReportProblems
     ) -> list[str]:
-        """Return those of the columns that a named kind has. An upgrade of its CRD may remove one, which only warns."""
+        """Return those of the requested columns that the named kind `key` has, in lower case.
+
+        An unknown column is reported and not raised, since an upgrade of the kind's CRD may have removed it.
+        """
         listings = list_listings(page_data)
         if key not in listings:
             if not page_data.site.is_private:
@@ -108,7 +114,7 @@ class ReferenceBlocks:
         return [column for column in chosen if column in known]
 
     def render_unknown(self, names: Sequence[str]) -> Markup:
-        """Return the private site's note for another block, which leaves out the applications that no cluster has."""
+        """Return a note on those of a diagram's applications that no cluster has. Only the private site gets one."""
         page_data = self._choose_cluster("", names)
         if not page_data.site.is_private or isinstance(page_data.applications, Missing):
             return Markup()
@@ -117,7 +123,10 @@ class ReferenceBlocks:
             return frame_tables((), self._describe_unknown(page_data, unknown, ()))
 
     def _describe_unknown(self, page_data: PageData, names: Sequence[str], namespaces: Sequence[str]) -> Iterator[str]:
-        """Yield the sentences about the names that a cluster lacks. They may be private."""
+        """Yield a sentence for each application and namespace that a cluster lacks.
+
+        The sentences quote names that may be private, so they're only for the private site.
+        """
         index = self._measured.edition.spellers[page_data.site.cluster].index
         for name in names:
             if not self._names.find(name, page_data.site.cluster):
@@ -129,8 +138,12 @@ class ReferenceBlocks:
                 yield tr("The namespace “{name}” is unknown.", name=namespace)
 
     def _choose_cluster(self, cluster: str, applications: Sequence[str], block: str = "") -> PageData:
-        """Return the cluster of this name; else the first one that has one of the applications, or the block's list."""
-        if cluster and "" in self._data_by_cluster:
+        """Return the data of the cluster that a block is about, or raise a PageError if `cluster` is unknown.
+
+        Without a `cluster`, it's the first that has one of the applications, or else the first that has the block's
+        list, or else the portfolio's.
+        """
+        if cluster and "" in self._data_by_cluster:  # the only cluster of a site has no name
             raise PageError(f"unknown cluster '{cluster}'. Remove it: this site has only one")
         if cluster:
             _check_known("cluster", [cluster], self._data_by_cluster)
@@ -167,6 +180,10 @@ class ReferenceBlocks:
         return speller.refer_to_namespace(written, known)
 
     def _is_wrong_namespace(self, page_data: PageData, written: str) -> bool:
+        """Return whether a cluster surely lacks a namespace that the owner wrote.
+
+        That's only sure if its namespaces were read with their real names. A hidden one exists, but isn't listed.
+        """
         speller = self._measured.edition.spellers[page_data.site.cluster]
         known = _list_namespaces(page_data)
         namespace = speller.refer_to_namespace(written, known)
@@ -185,6 +202,7 @@ def _split(option: object) -> list[str]:
 
 
 def _check_known(kind: str, names: Iterable[str], known: Collection[str]) -> None:
+    """Raise a PageError for the first name that isn't known. `kind` is what to call it, such as "column"."""
     for name in names:
         if name not in known:
             problem = suggest(kind, name, known)
@@ -192,6 +210,7 @@ def _check_known(kind: str, names: Iterable[str], known: Collection[str]) -> Non
 
 
 def _list_namespaces(page_data: PageData) -> set[str]:
+    """Return every namespace that a cluster's reference lists, Namespace objects or applications mention."""
     namespaces = {row.namespace for table in open_lists(page_data).tables.values() for row in table.rows}
     namespaces.update(namespace.name for namespace in seen(page_data.facts.namespaces))
     namespaces.update(application.namespace for application in page_data.application_pages)
@@ -201,6 +220,10 @@ def _list_namespaces(page_data: PageData) -> set[str]:
 def _render_applications(
     page_data: PageData, applications: Sequence[Application], page: str, unknown: list[str]
 ) -> Markup:
+    """Return an `application` block: the URLs, namespace and version of each, and its rows of the reference lists.
+
+    `page` is the URL of the page that shows it, and `unknown` has sentences about names that weren't found.
+    """
     parts = []
     for application in applications:
         parts += [render_place(page_data, application, linked_from=page), render_own_rows(page_data, application, page)]
@@ -219,6 +242,11 @@ def _render_list(
     columns: Sequence[str],
     unknown: list[str],
 ) -> Markup:
+    """Return the reference list `key` as a table for the page at the URL `page`, with notes on what it lacks.
+
+    It only has the rows of the `applications`, unless that's None, and of the `namespaces`, unless that's empty.
+    `unknown` has sentences about names that weren't found.
+    """
     lists = open_lists(page_data)
     if key not in lists.tables:
         is_private = page_data.site.is_private

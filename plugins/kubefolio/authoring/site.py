@@ -28,6 +28,7 @@ class Setup:
     wanted: Wanted
     """Its catalogue has the owner's targets and named kinds."""
     site: PageOptions
+    """How pages are rendered: in which language and edition, and where."""
 
 
 @frozen
@@ -38,10 +39,13 @@ class MeasuredSite:
     profile: Profile
     catalogue: Catalogue
     site: PageOptions
+    """How pages are rendered: in which language and edition, and where."""
     edition: Edition
+    """The facts of all clusters, as the public or the private site may show them."""
     subject: Cluster
     """The cluster that the portfolio is about."""
     measurements: Mapping[str, Measurement]
+    """The value of each measure, by the name that pages use."""
     measurements_by_cluster: Mapping[str, Mapping[str, Measurement]]
 
     @property

@@ -62,7 +62,11 @@ class OwnPages:
         *,
         shows_todos: bool = False,
     ) -> None:
-        """Take the pages; `refer` returns the name that an application has in this edition."""
+        """Take the pages, and what finds any file of the site by its path.
+
+        `refer` returns the name that an application has in this edition. `unpublished` has the paths that the build
+        leaves out. With `shows_todos`, a page that only has `TODO:` notes doesn't count as blank.
+        """
         self._unpublished = unpublished
         self._shows_todos = shows_todos
         self._pages = pages
@@ -71,6 +75,7 @@ class OwnPages:
 
     @cached_property
     def _fronts(self) -> dict[str, dict[str, Any]]:
+        """Each page's front matter without `TODO:` notes, by its path in docs/."""
         return {page.src_uri: drop_todos(split_front(page.content_string)[0]) for page in self._pages}
 
     def list_paths(self) -> list[Path]:
@@ -78,7 +83,7 @@ class OwnPages:
         return [Path(page.abs_src_path) for page in self._pages if page.abs_src_path]
 
     def list_measures(self, config: Mapping[str, Any] | None = None, engine: str = "mkdocs") -> tuple[str, ...]:
-        """Return the names of the measures that the pages show, on a site with this `mkdocs.yml` and engine."""
+        """Return the names of the measures that the pages show, except for drafts. `config` is the site's."""
         names = []
         for page in self._pages:
             if not self._fronts[page.src_uri].get("draft"):
@@ -86,7 +91,10 @@ class OwnPages:
         return tuple(dict.fromkeys(names))
 
     def list_without_data(self, portfolio: Portfolio, *, has_data_macros: bool = True) -> frozenset[str]:
-        """Return the pages that get no cluster data from a macro, from their layout, or from the posts they list."""
+        """Return the paths of the pages that get no cluster data from a macro, their layout, or the posts they list.
+
+        `has_data_macros` says whether the owner's own macros may read cluster data, so that nearly any macro counts.
+        """
         may_show_data = may_print_facts if has_data_macros else may_name_facts
         with_data = {page.src_uri for page in self._pages if may_show_data(page.content_string)}
         with_data.update(each.file for each in portfolio.projects if each.front.applications or each.front.nodes)
@@ -137,6 +145,7 @@ class OwnPages:
                 yield replace(problem, remedy="Until then, the front matter is shown as text")
 
     def _describe_broken(self, page: SiteFile) -> list[Problem]:
+        """Return an error for each mistake that keeps a page's front matter from being read."""
         mistakes = () if self._fronts[page.src_uri] else find_front_mistakes(page.content_string)
         return [Problem(Severity.ERROR, text, f"docs/{page.src_uri}", line) for line, text in mistakes]
 

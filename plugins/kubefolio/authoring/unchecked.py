@@ -30,7 +30,7 @@ _OUTSIDE_PAGES = (
 
 
 def find_unchecked(site: Path, project: Project) -> Iterator[Problem]:
-    """Yield a fault with advice for each piece of source text in the pages of a built site."""
+    """Yield a fault for each claim link, measure link or macro that a built site shows as it was typed."""
     texts: dict[str, str] = {}
     reported = set()
     for page in list_pages(site):
@@ -51,6 +51,7 @@ def find_unchecked(site: Path, project: Project) -> Iterator[Problem]:
 
 
 def _is_front_matter(place: Place, texts: Mapping[str, str]) -> bool:
+    """Return whether a line is in its file's front matter. `texts` has the owner's files by path."""
     front = FRONT_MATTER.match(texts.get(place.file, ""))
     return front is not None and place.line <= front[0].count("\n")
 
@@ -63,6 +64,7 @@ def _is_page(place: Place, texts: Mapping[str, str]) -> bool:
 
 
 def _advise(left: re.Match[str], place: Place, texts: Mapping[str, str]) -> str:
+    """Return how to fix the unrendered macro or link `left`, which depends on the place where the owner typed it."""
     if left["macro"] and _is_front_matter(place, texts):
         return _IN_FRONT_MATTER
     if "portfolio" in (left["macro"] or ""):
@@ -77,14 +79,18 @@ def _advise(left: re.Match[str], place: Place, texts: Mapping[str, str]) -> str:
 
 
 def _list_spellings(left: re.Match[str]) -> list[str]:
-    """Return how the owner may have typed it, the most telling way first."""
+    """Return the texts to search the owner's files for, to find an unrendered link or macro; the most exact first."""
     if address := left["address"]:
         return [f'"{address}', f"'{address}", address.replace("%20", " ")]
     return [html.unescape(left[0]), left["link"] or left["macro"].partition("&")[0]]
 
 
 def _locate(spellings: list[str], page: str, texts: Mapping[str, str]) -> Place | None:
-    """Return the owner's file and line, else the built page. None for an example: menus show code without its tags."""
+    """Return the file and line where the owner typed one of the spellings, or else the built `page` that shows it.
+
+    `texts` has the owner's files by path. Return None if they only have it in code: that's an example, which got into a
+    menu without its `<code>` tags.
+    """
     stem = page.removesuffix(".html")
     endings = (f"/{stem}.md", f"/{stem.removesuffix('/index')}.md")
     paths = sorted(texts, key=lambda path: (not path.endswith(endings), len(path)))

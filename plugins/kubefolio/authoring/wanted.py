@@ -35,7 +35,10 @@ def list_wanted(project: Project) -> Wanted:
 
 @lru_cache(maxsize=1)
 def _load_catalogue(measures: str | None, standard: str | None, *_contents: bytes | None) -> Catalogue:
-    """Return the same catalogue while the files stay the same: an owner's measure or check only equals itself."""
+    """Return the catalogue with the owner's files of measures and checks, cached until their `_contents` change.
+
+    Loading the files again would give a catalogue that isn't equal, since an owner's measure only equals itself.
+    """
     return load_catalogue(measures, standard)
 
 

@@ -43,7 +43,7 @@ _DRAFT = re.compile(r"\A\s*---.*\n(?:(?!---).*\n)*?draft: *(?i:true|yes)\b")
 
 
 def list_pages(project: Project) -> list[Path]:
-    """Return the public Markdown files of the site with this `mkdocs.yml`."""
+    """Return a site's public Markdown files: all but drafts, excluded pages and private ones."""
     folder = project.docs
     unpublished = list_unpublished(project)
     unpublished |= PrivateFiles(project, unpublished).paths
@@ -52,10 +52,9 @@ def list_pages(project: Project) -> list[Path]:
 
 def list_unpublished(project: Project, *, shows_drafts: bool = False) -> frozenset[str]:
     """Return the paths in docs/ of excluded pages and of drafts, with their translations."""
-    site = project.config
     docs = project.docs
     options = ("exclude_docs",) if shows_drafts else ("draft_docs", "exclude_docs")
-    patterns = {option: str(site.get(option) or "").splitlines() for option in options}
+    patterns = {option: str(project.config.get(option) or "").splitlines() for option in options}
     patterns["exclude_docs"][:0] = _ALWAYS_EXCLUDED
     specs = []
     for lines in patterns.values():
@@ -64,7 +63,8 @@ def list_unpublished(project: Project, *, shows_drafts: bool = False) -> frozens
     paths = [path for path in list_docs(docs) if path.endswith(PAGE_SUFFIXES)]
     left_out = {path for path in paths if any(spec.match_file(path) for spec in specs)}
     if not shows_drafts:
-        plugins = {name.removeprefix("material/"): options or {} for name, options in list_plugins(site).items()}
+        listed = list_plugins(project.config)
+        plugins = {name.removeprefix("material/"): options or {} for name, options in listed.items()}
         left_out.update(path for path in paths if _is_draft(docs, path, plugins))
     return frozenset(path for path in paths if path in left_out or name_original(path) in left_out)
 
@@ -86,7 +86,7 @@ def _is_draft(docs: Path, path: str, plugins: Mapping[str, Any]) -> bool:
     blog = plugins.get("blog", {})
     posts = str(blog.get("post_dir", "{blog}/posts")).replace("{blog}", str(blog.get("blog_dir", "blog")))
     is_post = PurePosixPath(path).is_relative_to(posts)
-    if is_post and blog.get("draft"):
+    if is_post and blog.get("draft"):  # this option makes the blog publish its drafts
         return False
     front = split_front(text)[0] if is_post or "draft" in text else {}
     if "meta" in plugins:
@@ -152,7 +152,10 @@ def read_claims(project: Project) -> Ledger:
 
 
 def _identify(claim: Claim) -> tuple[str, ...]:
-    """Return what a claim has in common with its translations. The ID of a result has its file's name."""
+    """Return a key that's the same for a claim and its translations.
+
+    A result's ID is left out, since it has the name of its file, which differs by language.
+    """
     return "" if claim.is_result else claim.id, claim.measure, claim.expect
 
 
@@ -187,6 +190,10 @@ def read_ledger(base: Path, ledger: str | None, pages: Iterable[Path], language:
 
 
 def _parse_page_and_results(text: str, file: str, language: str) -> Ledger:
+    """Return the claims in a page's front matter and its results, except for those in `TODO:` notes.
+
+    `language` is the page's, unless the file is named like a translation.
+    """
     public = blank_todos(text)
     return parse_page(public, file) + parse_results(public, file, find_language(file, language))
 

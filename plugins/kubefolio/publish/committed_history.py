@@ -25,4 +25,5 @@ def copy_committed_history(project: Project) -> None:
 
 
 def _list_clusters(settings: Settings) -> list[Settings]:
+    """Return the settings of each cluster. A site without the `clusters` option has one, with the site's settings."""
     return [settings.of_cluster(name) for name in settings.clusters] or [settings]

@@ -47,13 +47,15 @@ def prepare_for_disk(site: Path, site_url: str, *, has_folder_urls: bool) -> Non
             (site / path).write_bytes(text.encode("utf-8", "surrogateescape"))
     for path in filter(_STYLESHEET.fullmatch, files):
         inline_icons(site / path, icons)
-    _write_script(site, dict(_write_data_as_scripts(site, files, links)), has_folder_urls=has_folder_urls)
+    scripts = dict(_write_data_as_scripts(site, files, links))
+    _write_script(site, scripts, has_folder_urls=has_folder_urls)
 
 
 def inline_icons(stylesheet: Path, names: Collection[str] | None = None) -> None:
-    """Put the icons of these names, or all that the site has, into our stylesheet."""
+    """Put the icons of these names, or all, into our stylesheet: from a disk, a browser loads no file as a mask."""
 
     def inline(url: re.Match[str]) -> str:
+        """Return an icon's `url()` with the file's data in it; unchanged if the icon is unwanted or missing."""
         icon = stylesheet.parent / url["file"]
         is_wanted = names is None or url["name"] in names
         if not (is_wanted and icon.is_file()):
@@ -64,6 +66,10 @@ def inline_icons(stylesheet: Path, names: Collection[str] | None = None) -> None
 
 
 def _change_head(path: str, page: str) -> str:
+    """Return a page of our theme with the script for use from disk, and without the font preload that fails there.
+
+    Any other file stays as it is. `path` is the file's in the site.
+    """
     if not (path.endswith(".html") and _BANNER in page):
         return page
     tag = f'<script src="{"../" * path.count("/")}{_SCRIPT}"></script>\n'
@@ -71,6 +77,10 @@ def _change_head(path: str, page: str) -> str:
 
 
 def _write_script(site: Path, scripts: dict[str, str], *, has_folder_urls: bool) -> None:
+    """Write the script that pages load to work from disk, with its settings filled in.
+
+    `scripts` has the script to load in place of each data file, since a page on disk can't fetch one.
+    """
     settings = json.dumps({"scripts": scripts, "hasFolderUrls": has_folder_urls})
     (site / _SCRIPT).parent.mkdir(exist_ok=True)
     (site / _SCRIPT).write_bytes(read_disk_script().replace("SETTINGS", settings, 1).encode())

@@ -46,7 +46,10 @@ class FileLinks:
         return _ELEMENT.sub(partial(self._rewrite_element, posixpath.dirname(path), is_redirect=is_redirect), text)
 
     def rewrite_address(self, folder: str, address: str) -> str:
-        """Return an address in a folder of the site as a relative one that names a file; unchanged if there's none."""
+        """Return an address in a folder of the site as a relative one that names a file, as `a/index.html` for `a/`.
+
+        It stays as it is if it leads to another site, or to no file of this one.
+        """
         parts = _ADDRESS.fullmatch(address)
         if not parts:
             return address
@@ -70,6 +73,10 @@ class FileLinks:
         return path + parts["rest"]
 
     def _rewrite_element(self, folder: str, element: re.Match[str], *, is_redirect: bool) -> str:
+        """Return an element of a page in `folder` with its addresses rewritten. Comments and text areas stay.
+
+        A script's code and a `<meta>` only change in a page that `is_redirect`, where they have its new address.
+        """
         rewrite_attribute = partial(self._rewrite_attribute, folder)
         if element["script"]:
             code = element["code"]
@@ -84,6 +91,7 @@ class FileLinks:
         return _ATTRIBUTE.sub(rewrite_attribute, element[0])
 
     def _rewrite_attribute(self, folder: str, attribute: re.Match[str]) -> str:
+        """Return an attribute with its address rewritten, if it has one. That of `content` is in `0; url=ADDRESS`."""
         name = attribute["name"].lower()
         if name not in _ADDRESS_NAMES and name != "content":
             return attribute[0]
@@ -96,4 +104,5 @@ class FileLinks:
         return attribute[0] if rewritten == value else f'{attribute["name"]}="{html.escape(rewritten)}"'
 
     def _rewrite_redirect(self, folder: str, redirect: re.Match[str]) -> str:
+        """Return the start of a redirect, such as `0; url=` or `location.href="`, with its address rewritten."""
         return redirect["start"] + self.rewrite_address(folder, redirect["address"])

@@ -42,7 +42,11 @@ _INLINE = re.compile(
 
 
 def finish_site(site: Path, before: Path | None = None) -> None:
-    """Give all assets hashed names, and compress the files with gzip and brotli that the site `before` lacks."""
+    """Prepare a site for nginx: move inline scripts to files, give assets hashed names, and compress the files.
+
+    `before` is the previous build, whose compressed files are reused where the content is the same. Each file's time is
+    set from its content, so that its ETag only changes with that.
+    """
     site = site.resolve()
     name_by_content = cache(partial(_link_to_hash, site))
     for page in sorted(site.rglob("*.html")):
@@ -72,12 +76,17 @@ def _move_script(page: Path, site: Path, match: re.Match[str]) -> str:
     file = site / "assets" / f"inline.{sha256(content).hexdigest()[:16]}.js"
     file.parent.mkdir(exist_ok=True)
     file.write_bytes(content)
+    # nginx shows the 404 page at any address, so a relative path wouldn't work there.
     root = "/" if page.name == "404.html" else "../" * (len(page.relative_to(site).parts) - 1)
     return f'<script{match[1]} src="{root}assets/{file.name}"></script>'
 
 
 def _rename(folder: str, site: str, name_by_content: Callable[[str], str], match: re.Match[str]) -> str:
-    """Refer to an asset by its hashed name, unless it's not ours or has one already."""
+    """Return the start of a tag with its asset's hashed name, unless the site lacks the asset or it has one already.
+
+    `match` has the tag up to the address, and the address. `folder` is the page's. `name_by_content` returns a file's
+    hashed name, or nothing.
+    """
     path = match[2]
     start = site if path.startswith("/") else folder
     name = "" if HASHED.search(path) else name_by_content(os.path.normpath(f"{start}/{unquote(path)}"))
@@ -98,6 +107,7 @@ def _link_to_hash(site: Path, path: str) -> str:
 
 
 def _compress(file: Path) -> None:
+    """Write a file's gzip and brotli forms beside it, so that nginx needn't compress it for each request."""
     content = file.read_bytes()
     packer = zlib.compressobj(9, zlib.DEFLATED, _GZIP)
     packed = {
@@ -108,6 +118,7 @@ def _compress(file: Path) -> None:
 
 
 def _write_packed(file: Path, packed: dict[str, bytes]) -> None:
+    """Write the compressed forms of a file beside it, by suffix and with its time, unless they're no smaller."""
     original = file.stat()
     for suffix, data in packed.items():
         if len(data) < original.st_size:
@@ -117,7 +128,10 @@ def _write_packed(file: Path, packed: dict[str, bytes]) -> None:
 
 
 def _reuse_packed(old: Path, content: bytes) -> dict[str, bytes] | None:
-    """Return the compressed forms of a file of an earlier build, if they unpack to this content and nothing else."""
+    """Return the compressed forms of a file of an earlier build, if they unpack to this content and nothing else.
+
+    Nothing scans them, so a gzip file with a name, a comment or trailing data isn't reused.
+    """
     with suppress(OSError, zlib.error, brotli.error):
         packed = {suffix: old.with_name(old.name + suffix).read_bytes() for suffix in (".gz", ".br")}
         unpacker = zlib.decompressobj(_GZIP)

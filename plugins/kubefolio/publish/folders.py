@@ -94,6 +94,7 @@ def _new_folder(parent: Path, prefix: str) -> Iterator[Path]:
 
 
 def _remove_old(folders: Iterable[Path]) -> None:
+    """Remove the build folders that are older than the longest build, so that no running build loses its own."""
     for folder in list(folders):
         if time.time() - folder.stat().st_mtime > LONGEST_BUILD_S:
             _remove(folder)

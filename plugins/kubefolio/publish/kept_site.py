@@ -27,7 +27,10 @@ _RESTORED = "restored-from"
 
 
 def keep_site(volume: Path, source: Path, into: Path) -> None:
-    """Replace the volume's site by the one that was just built from `source`; by nothing, if that's private."""
+    """Save the site that `into` serves, built from `source`, as the volume's only archive.
+
+    If the site is private or can't be saved, the old archive is removed, so that no new pod serves an outdated site.
+    """
     archive = volume / "site" / _name_archive(source)
     try:
         for file in archive.parent.glob("*"):
@@ -54,6 +57,7 @@ def _remove_unused(path: Path) -> None:
 
 
 def _pack(generation: Path) -> bytes:
+    """Return a generation's folder as a `.tar.gz` archive."""
     packed = io.BytesIO()
     with tarfile.open(fileobj=packed, mode="w:gz", compresslevel=1) as tar:
         tar.add(generation, ".")
@@ -61,7 +65,10 @@ def _pack(generation: Path) -> bytes:
 
 
 def restore_site(volume: Path, source: Path, into: Path) -> None:
-    """Serve the volume's site. While `source` isn't there, the rules that it was published under are the last known."""
+    """Unpack the volume's archive into `into` and serve it, if it was built with the configuration in `source`.
+
+    While Git hasn't delivered `source`, any configuration will do. `withdraw_restored_site` checks it later.
+    """
     try:
         archive = next((volume / "site").glob(_name_archive(source)), None)
         if archive is None:
@@ -77,7 +84,10 @@ def restore_site(volume: Path, source: Path, into: Path) -> None:
 
 
 def withdraw_restored_site(source: Path, into: Path) -> None:
-    """Stop serving a site from the volume if `source` turns out to have other rules."""
+    """Stop serving a site from the volume if `source` turns out to have another configuration or `public.yml`.
+
+    The owner may have made something private since that site was built.
+    """
     with suppress(OSError):  # this pod built the site, or has none
         if not Path((into / "current" / _RESTORED).read_text("utf-8")).match(_name_archive(source)):
             (into / "current").unlink()
@@ -85,7 +95,11 @@ def withdraw_restored_site(source: Path, into: Path) -> None:
 
 
 def _name_archive(source: Path) -> str:
-    """Return the name for a site from this folder; a pattern for any rules, if Git hasn't delivered it yet."""
+    """Return the archive's name for a site that's built from the folder `source`.
+
+    It has one digest of kubefolio's version and the site's URL, and one of the files that decide what's public. If Git
+    hasn't delivered the folder yet, the second is `*`, so that the name is a glob pattern.
+    """
     builder = _digest([metadata.version("kubefolio"), os.environ.get("SITE_URL")])
     if not source.is_dir():
         return f"{builder}-*.tar.gz"
@@ -95,4 +109,5 @@ def _name_archive(source: Path) -> str:
 
 
 def _digest(parts: object) -> str:
+    """Return a short hash of some values, for a file's name."""
     return sha256(ascii(parts).encode()).hexdigest()[:16]

@@ -37,13 +37,16 @@ class Status(msgspec.Struct, frozen=True):
     """The file `data/status.json` of a site."""
 
     oldest: datetime | None = None
+    """When the oldest fact of the site was observed."""
     max_age_s: float = 24 * 3600
+    """The age from which facts count as old."""
 
 
 class Metrics:
     """Metrics about the builds, for Prometheus."""
 
     def __init__(self) -> None:
+        """Register the metrics. Both results of a build start at 0, so that Prometheus sees the first increase."""
         self.registry = CollectorRegistry()
         self._builds = Counter("kubefolio_builds", "Builds by result.", ["result"], registry=self.registry)
         for result in ("good", "failed"):
@@ -58,6 +61,7 @@ class Metrics:
         self._warnings = self._gauge("build_warnings", "Warnings in the log of the site's build, problems included.")
 
     def _gauge(self, name: str, meaning: str) -> Gauge:
+        """Register and return a gauge with kubefolio's prefix. `meaning` is its help text."""
         return Gauge(f"kubefolio_{name}", meaning, registry=self.registry)
 
     def record(self, site: Path, duration_s: float, *, good: bool) -> None:
@@ -72,6 +76,7 @@ class Metrics:
         self._problems.set(record.problems)
         self._warnings.set(record.warnings)
         with suppress(OSError, msgspec.MsgspecError):
+            # The topmost one, wherever the site has its generated pages. Without any, reading the folder fails.
             file = min(site.rglob("data/status.json"), key=lambda path: len(path.parts), default=site)
             status = msgspec.json.decode(file.read_bytes(), type=Status)
             self._max_age.set(status.max_age_s)
@@ -89,7 +94,11 @@ def build_again(
     address: str = _ALL_ADDRESSES,
     cgroup: Path = OWN_CGROUP,
 ) -> NoReturn:
-    """Build `folder` now, at each interval, and when it's a link that changes, as git-sync's does for a commit."""
+    """Run the build `command` in `folder` now, at each interval, and when git-sync points `folder` at a new commit.
+
+    The command publishes into `into`. The next build comes sooner if this one or a source failed, or if the site's pods
+    were starting. With a `port`, serve metrics there. `cgroup` has the container's memory limit.
+    """
     signal.signal(signal.SIGTERM, lambda _number, _frame: sys.exit(0))
     metrics = Metrics()
     if port is not None:
@@ -141,6 +150,7 @@ def _wait(wait_s: float, folder: Path, source: str) -> None:
 
 @contextmanager
 def _noting_build(into: Path) -> Iterator[None]:
+    """Keep a marker file in `into` during a build. If it's there at the next start, the builder was killed."""
     with suppress(OSError):  # nothing is published yet, or the build says what's wrong
         (into / _BUILDING).touch()
     try:

@@ -14,7 +14,7 @@ _LOOK_S = 0.02
 
 
 def wait_within_limit(build: Process, timeout_s: float, cgroup: Path) -> int:
-    """Return a build's exit code.
+    """Wait for a build and return its exit code, while watching the container's memory if that has a limit.
 
     Raises:
         TimeoutExpired: it takes too long.

@@ -24,11 +24,13 @@ class BuildRecord(msgspec.Struct, frozen=True):
     warnings: int = 0
     """All that the build warned of, problems included."""
     is_public: bool = False
+    """Whether the site is the public edition."""
     hidden: tuple[str, ...] = ()
     """The site's own files and folders that begin with a dot. The next build keeps all others."""
     is_site_starting: bool = False
     """Whether the build saw the site's own pods starting, so that another should follow soon."""
     cluster_ids: dict[str, str] = {}
+    """What identifies each cluster, by its name, so that the next build notices if it reads another one."""
 
 
 def read_record(folder: Path) -> BuildRecord:

@@ -18,7 +18,10 @@ _FROM_ELSEWHERE = re.compile(rb"https://unpkg\.com/mermaid@[\d.]+/dist/mermaid\.
 
 
 def allow_styles(site: Path, *, everywhere: bool) -> None:
-    """Mark the pages that may have inline styles: those with a diagram, or all."""
+    """Mark the pages in which nginx allows inline styles: those with a diagram, or all.
+
+    If there's a diagram and the site lacks Mermaid, add that too.
+    """
     has_diagrams = False
     for page in list(site.rglob("*.html")):
         draws = has_diagram(page.read_text("utf-8", "replace"))
@@ -37,7 +40,10 @@ def allow_sources(site: Path, allowed: Sources, *, with_styles: bool) -> None:
 
 
 def _serve_mermaid(site: Path) -> None:
-    """Serve Mermaid for a fence that the build didn't see, as in a snippet: the policy allows no other origin."""
+    """Copy Mermaid into a site, and make the theme load it from there: the policy allows no other origin.
+
+    It's missing if the build didn't see a diagram's fence, as in a snippet.
+    """
     for bundle in site.glob("**/assets/javascripts/bundle.*.min.js"):
         bundle.write_bytes(_FROM_ELSEWHERE.sub(f"/{LIBRARY}".encode(), bundle.read_bytes()))
     for path, content in read_mermaid().items():

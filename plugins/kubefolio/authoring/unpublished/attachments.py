@@ -33,11 +33,12 @@ def remove_unused(built: Path, docs: Path, attachments: Collection[str], site_ur
     """Delete the attachments that nothing else in a site refers to, and return their paths in docs/."""
     site = _BuiltSite(built, docs, attachments, site_url)
     unused = site.list_unused()
-    for path in (path for attachment in unused for path in site.copies[attachment]):
-        (built / path).unlink()
-        with suppress(OSError):  # it has other files
-            for folder in Path(path).parents[:-1]:
-                (built / folder).rmdir()
+    for attachment in unused:
+        for path in site.copies[attachment]:
+            (built / path).unlink()
+            with suppress(OSError):  # the folders that are now empty go too, up to the first with other files
+                for folder in Path(path).parents[:-1]:
+                    (built / folder).rmdir()
     return sorted(unused)
 
 
@@ -45,20 +46,25 @@ class _BuiltSite:
     """The files of a built site, and the addresses in them."""
 
     def __init__(self, built: Path, docs: Path, attachments: Collection[str], site_url: str) -> None:
+        """Index the files in the folder `built`, and find which of them are copies of the attachments in docs/."""
         self._built = built
         self._root = urlsplit(site_url)
         self._own = set(list_docs(docs))
+        """The paths of the owner's files in docs/."""
         self._files = {_normalise(path): path for path in list_docs(built) if not path.startswith(".git/")}
         """Each file's path, by its address."""
         sources = _trace(self._files.values(), self._own)
         self._sources = {path: source for path, source in sources.items() if source in attachments}
+        """Each attachment's path in docs/, by the path of its copy in the site."""
         self.copies = defaultdict[str, list[str]](list)
         """Each attachment's paths in the site, by its path in docs/."""
         for path, source in self._sources.items():
             self.copies[source].append(path)
         self._others = [path for path in self._files.values() if path not in self._sources]
+        """The built files that aren't attachments, and so stay in any case."""
         pages = (Path(_normalise(path)) for path in self._others if path.endswith(".html"))
         self._page_folders = {folder.as_posix() for page in pages for folder in page.parents}
+        """The folders with a page in or below them, from which a script's relative address may start."""
         self._endings = {re.split(r"(?a)[^\w.-]", path.removesuffix("/index.html"))[-1] for path in self._sources}
         """What every address of a copy has, however it's encoded. Most files have none of these."""
 
@@ -67,13 +73,14 @@ class _BuiltSite:
         unused = set(self.copies)
         waiting = list(self._others)
         while waiting and unused:
-            for attachment in unused.intersection(map(self._sources.get, self._follow(waiting.pop()))):
+            referred_to = self._follow(waiting.pop())
+            for attachment in unused.intersection(map(self._sources.get, referred_to)):
                 unused.remove(attachment)
                 waiting += self.copies[attachment]
         return unused
 
     def _follow(self, path: str) -> Iterator[str]:
-        """Yield the files that a file refers to."""
+        """Yield the built files that one refers to. One that can't refer to any attachment isn't parsed."""
         name = path.lower()
         is_own = _without_language(path) in self._own or path in self._own
         if not (name.endswith((*_MARKUP, *_CODE)) or (is_own and name.endswith(_DATA))):
@@ -92,7 +99,11 @@ class _BuiltSite:
                 yield from self._guess(literal, is_own=is_own and not name.endswith(_DATA))
 
     def _guess(self, literal: str, *, is_own: bool) -> list[str]:
-        """Return the files that a script's string leads to from any page. A bare name only counts in the owner's."""
+        """Return the files that a string in a script may lead to, from any page that could run the script.
+
+        Only what follows the last `}` counts, as in `${base}/a.png`. A name without a folder only counts if `is_own`
+        says that the script is the owner's.
+        """
         end = literal.rpartition("}")[2].lstrip("./")
         is_address = any(ending in end for ending in self._endings) and "." in end and "//" not in literal
         return self._find(end, self._page_folders) if is_address and (is_own or "/" in end) else []
@@ -125,9 +136,12 @@ class _AttributeReader(HTMLParser):
     def __init__(self) -> None:
         super().__init__()
         self.values: list[str] = []
+        """The texts that may be an address as a whole."""
         self.code: list[str] = []
+        """Scripts and styles, whose strings may be addresses."""
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:  # noqa: ARG002
+        """Collect a tag's attributes as possible addresses, and as code those that may have some, such as `style`."""
         for name, value in attrs:
             if value and name not in _WORDS_FOR_READERS:
                 self.values.append(value)
@@ -137,6 +151,7 @@ class _AttributeReader(HTMLParser):
                     self.code.append(value)
 
     def handle_data(self, data: str) -> None:
+        """Collect the code of scripts and styles, and from other text only whole URLs and Mermaid's links."""
         if self.cdata_elem in ("script", "style"):
             self.code.append(data)
         else:
@@ -155,22 +170,23 @@ def _read_addresses(name: str, text: str) -> tuple[list[str], list[str]]:
 
 
 def _list_literals(code: str) -> list[str]:
+    """Return the quoted strings and `url()` values in a script or a stylesheet, unescaped, without comment lines."""
     literals = {"".join(groups) for groups in _LITERAL.findall(_COMMENT.sub("", code))}
     return [html.unescape(literal).replace("\\/", "/").replace("\\ ", " ") for literal in literals]
 
 
 def _trace(built: Collection[str], own: set[str]) -> dict[str, str]:
-    """Return the file in docs/ that each built file comes from.
+    """Return the file in docs/ that each built file comes from. `own` has the paths of all files in docs/.
 
-    Each language may have a copy. A plugin may move and change a file, as the blog does: one that's missing at its own
-    path is taken for the namesake whose folders differ least.
+    Each language may have a copy. A plugin may also move a file, as the blog does. So a file that the site lacks at its
+    own path is matched with the built files of the same name whose folders differ least.
     """
     sources = {path: source for path in built for source in (_without_language(path), path) if source in own}
     moved = defaultdict[str, list[str]](list)
     for source in own.difference(built):
         moved[_name(source)].append(source)
     pairs = [(path, source) for path in built if path not in sources for source in moved[_name(path)]]
-    placed = dict[str, int]()
+    placed = dict[str, int]()  # the least distance at which each source has a copy
     for distance, path, source in sorted((_measure_distance(*pair), *pair) for pair in pairs):
         if path not in sources and placed.setdefault(source, distance) == distance:
             sources[path] = source
@@ -184,6 +200,7 @@ def _measure_distance(*paths: str) -> int:
 
 
 def _without_language(path: str) -> str:
+    """Return a path without its first folder if that's a language code: `a.png` for `es/a.png`."""
     folder, _, rest = path.partition("/")
     return rest if find_language(f"page.{folder}.md", "") else path
 
@@ -195,4 +212,5 @@ def _name(path: str) -> str:
 
 
 def _normalise(path: str) -> str:
+    """Return a path in one Unicode form, since a file system and a link may encode an accent differently."""
     return unicodedata.normalize("NFC", path)

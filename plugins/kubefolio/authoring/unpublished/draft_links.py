@@ -23,13 +23,18 @@ def unlink_drafts(markdown: str, path: str, unpublished: Collection[str], site_u
     is_index = posixpath.basename(path) in ("index.md", "README.md")
 
     def keep_published(target: str) -> str | None:
+        """Return a link's target unchanged, or None if any way to read it leads to something unpublished."""
         paths = [resolve_link(target, posixpath.dirname(path))]
         roots = (site_url, urlsplit(site_url).path)
         paths += [resolve_link(target.removeprefix(root), "") for root in roots if target.startswith(root)]
-        guesses = [f"*/{unquote(target)}"]
+        # A guess only counts if it's unpublished itself, and not for being below an unpublished folder.
+        guesses = [f"*/{unquote(target)}"]  # some plugins find a file by its name alone
         if not (is_index or target.endswith(PAGE_SUFFIXES)):  # a browser starts from the page's address
             from_address = resolve_link(target, posixpath.splitext(path)[0])
-            (paths if target.startswith("../") else guesses).append(from_address)
+            if target.startswith("../"):
+                paths.append(from_address)
+            else:
+                guesses.append(from_address)
         is_unpublished = any(each in unpublished for each in (*paths, *guesses))
         return None if is_unpublished or any(is_below(each, unpublished) for each in paths) else target
 

@@ -70,11 +70,15 @@ class FileUses:
         self.appended = set(self._locate(find_values(options, "auto_append"), ""))
         """The snippets that every page gets."""
         self._included = set[str]()
+        """The files that `list_included` has found, which count as text whatever their suffix."""
         self._by_last_word = defaultdict[str, list[tuple[str, str]]](list)
+        """Name and path of each file, by the last word of its name, so that a text is searched for few names."""
         self._paths = set(paths)
         for path in self._paths:
             name = _fold(posixpath.basename(path.removesuffix("/index.html")))
-            self._by_last_word[["", *_WORD.findall(name)][-1]].append((name, path))
+            words = _WORD.findall(name)
+            last_word = words[-1] if words else ""
+            self._by_last_word[last_word].append((name, path))
 
     def _read(self, path: str) -> str:
         """Return the text of a file that can use others. Any that's included can; pictures and archives can't."""
@@ -82,7 +86,11 @@ class FileUses:
         return blank_todos(read_leniently(self._docs / path)) if is_text else ""
 
     def _locate(self, names: Iterable[str], source: str) -> Iterator[str]:
-        """Yield the files that includes in a source can mean. A colon begins a snippet's lines or section."""
+        """Yield the files that the `names` in the includes of the file `source` mean.
+
+        Each name is taken from the first include folder that has it, or else from the folder of `source`. What follows
+        a colon selects a snippet's lines or section, and isn't part of the path.
+        """
         for name in names:
             for folder in (*self._include_folders, self._docs / posixpath.dirname(source)):
                 if files := _expand(folder, name.strip().partition(":")[0]):
@@ -94,7 +102,8 @@ class FileUses:
         for include in _list_includes(text):
             option = _EXCLUDE.match(text, include.end())
             excluded = self._locate([option[1]] if option else [], source)
-            yield from set(self._locate("".join(include.groups("")).splitlines(), source)).difference(excluded)
+            names = "".join(include.groups("")).splitlines()  # a block of snippets has one on each line
+            yield from set(self._locate(names, source)).difference(excluded)
 
     def list_included(self, sources: Iterable[str]) -> dict[str, str]:
         """Return each file that the sources include, at any depth, with the file that names it."""
@@ -131,16 +140,22 @@ class FileUses:
         """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""
 
         def drop(word: re.Match[str]) -> str:
+            """Return nothing for a word that names a file, and any other word unchanged."""
             return "" if any(self.find_names(word[0])) else word[0]  # not the v1.8 of `Talos v1.8 upgrade.png`
 
         shown = blank_comments(page)
         return "\n".join((_NAME_IN_SENTENCE.sub(drop, blank_code_spans(shown)), *_URL.findall(shown)))
 
     def find_meant(self, text: str, page: str) -> set[str]:
-        """Return the files that a page names. Editors call each pasted picture image.png, so a link means its own."""
+        """Return the files that the text of the page at a path names.
+
+        A bare name means the files of that name in any folder. A link to an existing file means only that one, since
+        editors call each pasted picture image.png.
+        """
         linked = set()
 
         def take(target: str) -> str:
+            """Record a link to an existing file, and blank its target, so that the name matches no other file."""
             path = resolve_link(target, posixpath.dirname(page))
             if path not in self._paths:
                 return target
@@ -150,7 +165,10 @@ class FileUses:
         return set(self.find_names(rewrite_links(text, take))) | linked
 
     def find_names(self, text: str) -> Iterator[str]:
-        """Yield the files whose name is in a text, in whatever folder they are. An index.html has its folder's."""
+        """Yield the files whose name is in a text, in whatever folder they are.
+
+        An index.html goes by its folder's name. A name like `step{{ number }}.png` means each file that fits.
+        """
         text = _fold(unquote(html.unescape(text)))
         text = re.sub(r"\\(?=\W|_)", "", text)  # an escape of Markdown or of a shell
         for word in self._by_last_word.keys() & _WORD.findall(text):

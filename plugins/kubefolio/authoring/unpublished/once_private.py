@@ -29,9 +29,11 @@ class _Memory(msgspec.Struct):
     """What a build leaves for the next one."""
 
     builds: Trail = msgspec.field(default_factory=Trail)
+    """What has been private in the builds so far."""
     texts: dict[str, str] = {}
     """The last build's files, scrambled, by blob."""
     head: str = ""
+    """The last commit that changed the site, when `commits` was read; empty unless Git's whole history was."""
     commits: Trail = msgspec.field(default_factory=Trail)
     """The history up to `head`, which is slow to read."""
     lines: dict[str, list[int]] = {}
@@ -42,7 +44,10 @@ class OncePrivate:
     """The files of a site that were private, and that nothing keeps out or publishes now."""
 
     def __init__(self, project: Project, files: PrivateFiles, memories: Sequence[Path], *, with_git: bool) -> None:
-        """Take the site, today's files, and the files that may keep the last build."""
+        """Work out what was private, from the last build and, if `with_git` is set, from Git's history.
+
+        `files` is today's state of docs/, and `memories` has the files that may keep the last build.
+        """
         self._project = project
         self._files = files
         self._memories = memories
@@ -58,19 +63,22 @@ class OncePrivate:
         in_git = self._follow_commits() if with_git else Trail()
         self._in_builds = self._advance(self._memory.builds, self._read_kept)
         self.origins = in_git.by_path | self._in_builds.by_path
+        """The path at which each once private file was private, which differs for a copy or a rename."""
         self.used = in_git.used | self._in_builds.used
+        """The paths that were private for a better reason than lying beside a private page."""
         self.exposed = self._in_builds.exposed | in_git.exposed
         """What was private, and is neither private nor published by the owner now."""
         self.unknown_to_git = self.exposed - in_git.by_path.keys() if self._memory.head else set()
         """What only an earlier build has seen as private, so that a fresh clone would publish it."""
 
     def name(self, paths: set[str]) -> list[str]:
-        """Return some of these files, each with the private one that it comes from."""
+        """Return once private paths for a message. A copied or renamed file comes with the path that it had."""
         origins = ((path, self.origins[path]) for path in sorted(paths))
         return [path if path == origin else f"{path} (from {origin})" for path, origin in origins]
 
     @cached_property
     def _today(self) -> DocsState:
+        """The files in docs/ as they are now, without unreadable ones and those in a `.git` folder."""
         files = self._files
         blobs = {path: _identify(files.docs / path) for path in files.all if "/.git/" not in f"/{path}"}
         blobs = {path: blob for path, blob in blobs.items() if blob}
@@ -83,6 +91,7 @@ class OncePrivate:
         return {blob: self._memory.texts.get(blob) or _read_scrambled(file) for blob, file in files.items()}
 
     def _read_kept(self, blob: str) -> str:
+        """Return the scrambled text of a blob of the last build or of today; empty if neither has it."""
         return self._memory.texts.get(blob) or self._texts.get(blob, "")
 
     def _advance(self, earlier: Trail, read: ReadBlob) -> Trail:
@@ -94,18 +103,25 @@ class OncePrivate:
         return trail
 
     def _follow_commits(self) -> Trail:
+        """Return the trail of private files through Git's history up to today; empty if that can't be read.
+
+        Replaying commits is slow, so the result is kept until another commit changes the site. That of a shallow clone
+        isn't reused. A whole history sets `has_past`.
+        """
         docs = self._files.docs
         head = ""
         logs = LogCache(cache_folder())
         with suppress(SourceError):
             head = logs.recall(_find_last_edit, self._project.folder, "HEAD", str(docs.resolve()))
-        if not head or read_git(docs, "config", "--get-regexp", "promisor"):  # it would fetch each old page on its own
+        # A partial clone has a "promisor" remote, from which it would fetch each old page on its own.
+        if not head or read_git(docs, "config", "--get-regexp", "promisor"):
             return Trail()
         is_whole = read_git(docs, "rev-parse", "--is-shallow-repository") == "false"
         with suppress(SourceError), closing(git.Blobs(docs)) as blobs:
 
             @cache
             def read(blob: str) -> str:
+                """Return a blob's scrambled text, from today's files if they have it, and else from Git."""
                 return self._texts[blob] if blob in self._texts else scramble(blobs.read(blob)[:_MAX_BYTES])
 
             if self._memory.head != head:
@@ -117,13 +133,17 @@ class OncePrivate:
         return Trail()
 
     def _migrate_memory(self) -> None:
+        """Convert the memory that version 1.7.0 left, which knows private pages by checksums of their lines."""
         paths = (path for path in self._today.blobs if path.endswith(PAGE_SUFFIXES))
         pages = ((path, read_leniently(self._files.docs / path)) for path in paths)
         self._memory.builds.by_path |= find_private_pages(self._memory.lines, pages)
         self._memory.lines = {}
 
     def remember(self, *, is_stopped: bool) -> None:
-        """Keep today's files. If the build stops, only the private ones: the owner may undo what stopped it."""
+        """Save today's files for the next build to compare with.
+
+        If this build `is_stopped`, only the private ones are updated, since the owner may undo what stopped it.
+        """
         memory = self._memory
         if is_stopped:
             last = memory.builds.state
@@ -131,9 +151,8 @@ class OncePrivate:
             memory.builds.advance(msgspec.structs.replace(self._today, blobs=blobs), self._read_kept)
         else:
             memory.builds = self._in_builds
-        memory.texts = {
-            blob: self._read_kept(blob) for blob in (*memory.builds.state.blobs.values(), *memory.builds.deleted)
-        }
+        kept_blobs = (*memory.builds.state.blobs.values(), *memory.builds.deleted)
+        memory.texts = {blob: self._read_kept(blob) for blob in kept_blobs}
         for file in self._memories:
             with suppress(OSError, UnicodeError):  # Git's history still tells
                 make_private_folder(file.parent)
@@ -155,11 +174,13 @@ def _identify(file: Path) -> str:
 
 @lru_cache(maxsize=1 << 14)
 def _hash(file: Path, size: int, *_version: int) -> str:
+    """Return Git's blob ID for a file. `_version` only keys the cache, so that a changed file is read again."""
     with file.open("rb") as content:
         return file_digest(content, lambda: sha1(b"blob %d\0" % size, usedforsecurity=False)).hexdigest()
 
 
 def _read_scrambled(file: Path) -> str:
+    """Return the start of a file with a hash in place of each line; empty if it can't be read."""
     with suppress(OSError), file.open("rb") as content:
         return scramble(content.read(_MAX_BYTES))
     return ""

@@ -45,7 +45,9 @@ class PrivateFiles:
         self._base = project.folder
         self.config = project.config
         self._plugins = {name.removeprefix("material/"): each for name, each in list_plugins(self.config).items()}
-        self._locales = [each.get("locale") for each in mappings((self._plugins.get("i18n") or {}).get("languages"))]
+        languages = mappings((self._plugins.get("i18n") or {}).get("languages"))
+        self._locales = [language.get("locale") for language in languages]
+        """The language codes of the i18n plugin."""
         self.docs = project.docs
         self.all = set(list_docs(self.docs))
         """The paths of all files in docs/."""
@@ -60,8 +62,10 @@ class PrivateFiles:
             self.mistakes.add(Problem(Severity.ERROR, text, project.config_file.name))
 
         self.meta_name: str = (self._plugins.get("meta") or {}).get("meta_file", ".meta.yml")
+        """The name of the files that mark a whole folder."""
         reader = MarkReader(self.docs, self.all, self.meta_name)
         self.marked_folders = reader.list_private_folders()
+        """The folders that such a file marks as private."""
         # A mark is the value of `private:` for a file or its folder, or the reasons if that's unclear, which count as
         # private. No mark overrides a pattern.
         marks = {path: reader.find_mark(path) for path in self.all - self.patterns.private}
@@ -138,7 +142,8 @@ class PrivateFiles:
     def list_addresses(self, generated: Iterable[str]) -> set[str]:
         """Return the other ways to link to private files: the URLs of pages, and folders with nothing public.
 
-        What `private_docs` names counts even if it isn't there, as in a clone that lacks the private repository.
+        What `private_docs` names counts even if it isn't there, as in a clone that lacks the private repository. An
+        address that a public file or one of the `generated` pages has too doesn't count.
         """
         named = self.patterns.list_plain_paths()
         certain = self.paths - self.attachments
@@ -197,10 +202,14 @@ class PrivateFiles:
 
     @cached_property
     def _uses(self) -> FileUses:
+        """What finds the files that a page includes or mentions. It's only built once that's needed."""
         return FileUses(self._base, self.docs, self.config, self.all)
 
     def _add_used(self) -> None:
-        """Add what private pages include, and their attachments."""
+        """Hold back the files that may belong to private pages: those that they include, mention or lie beside.
+
+        A whole page stays public even if a private one includes it, and so does a file like `robots.txt`.
+        """
         uses = self._uses
         sources = set(filterfalse(is_hidden, self.paths))
         if not sources:
@@ -215,7 +224,11 @@ class PrivateFiles:
         self.hold_back(named | self.beside)
 
     def hold_back(self, paths: Iterable[str]) -> None:
-        """Keep some files out of the public site, unless it includes them or refers to them."""
+        """Keep some files out of the public site, unless it includes them or refers to them.
+
+        Pages among them become private. Other files become attachments, and private too if nothing public names them. A
+        public file that includes a private one is recorded as a mistake.
+        """
         held = {path for path in paths if not _FOUND_BY_NAME.fullmatch(path)}
         public = self._list_public(held)
         shared = self._uses.list_included(public)
@@ -230,7 +243,10 @@ class PrivateFiles:
         self.paths |= self.list_unused(self.attachments)
 
     def list_unused(self, paths: set[str]) -> set[str]:
-        """Return those of some files that nothing public names. Of a page, only including a fragment is a use."""
+        """Return those of some files that nothing public uses.
+
+        A picture or the like is used if it's named. A page is only used if it's a fragment and is included.
+        """
         if not paths:
             return set()
         public = self._list_public(paths)
@@ -240,7 +256,10 @@ class PrivateFiles:
         return paths - included - public - self._add_translations(mentioned, assets)
 
     def _list_public(self, doubtful: set[str]) -> set[str]:
-        """Return the owner's files that can bring others into the public site."""
+        """Return the owner's files that can bring others into the public site, relative to docs/.
+
+        Those are the public files except for the `doubtful` ones, and templates, appended snippets, hooks and macros.
+        """
         macros = (self._plugins.get("macros") or {}).get("module_name", "main")
         code = [self._base / str(file) for file in (*(self.config.get("hooks") or ()), f"{macros}.py")]
         public = self.all.difference(self.paths, self._unpublished, self.attachments, doubtful)
@@ -249,6 +268,7 @@ class PrivateFiles:
         )
 
     def _add_translations(self, paths: set[str], among: set[str]) -> set[str]:
+        """Return the files in `among` that are one of the `paths`, or the same file in another language."""
         originals = set(map(self._untranslate, paths))
         return {path for path in among if self._untranslate(path) in originals}
 
@@ -257,6 +277,7 @@ class PrivateFiles:
         return path.endswith(PAGE_SUFFIXES) and bool(_WHOLE_PAGE.search(blank_code(read_leniently(self.docs / path))))
 
     def _list_templates(self) -> list[str]:
+        """Return the files in the theme's `custom_dir`, relative to docs/."""
         theme = self.config.get("theme")
         if not isinstance(theme, dict) or not theme.get("custom_dir"):
             return []

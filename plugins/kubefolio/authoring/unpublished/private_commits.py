@@ -38,6 +38,7 @@ class _End(NamedTuple):
     """What the children of a commit start from."""
 
     tree: dict[str, str]
+    """Each file's blob ID, by its path in the repository."""
     state: DocsState
 
 
@@ -45,19 +46,19 @@ class CommitReader:
     """Replays the commits that changed docs/ or the site's configuration."""
 
     def __init__(self, project: Project, files: PrivateFiles, blobs: git.Blobs) -> None:
-        """Take `mkdocs.yml`, today's files, and what reads the repository's blobs."""
+        """Read from Git's log which files each commit changed. Take the site, today's files, and a reader of blobs."""
         self._files = files
         self._blobs = blobs
         top = Path(read_git(files.docs, "rev-parse", "--show-toplevel"))
         self._prefix = read_git(files.docs, "rev-parse", "--show-prefix")
-        configs = map(
-            Path.resolve,
-            {project.config_file, *list_config_files(project.folder), *list_inherited(project.config_file)},
-        )
+        """The path of docs/ in the repository."""
+        config_files = {project.config_file, *list_config_files(project.folder), *list_inherited(project.config_file)}
+        configs = map(Path.resolve, config_files)
         paths = [file.relative_to(top).as_posix() for file in configs if file.is_relative_to(top)]
         self._configs = sorted(paths)
         log = git.run(top, [*_LOG, *_RAW, "--", self._prefix or ".", *paths]).decode(errors="replace")
         self._changes: dict[str, dict[str, str]] = {}
+        """The new blob ID of each changed path, by commit, oldest first. The ID is empty if the file is gone."""
         self._parents: dict[str, list[str]] = {}
         for entry in _ENTRY.finditer(log):
             if entry["commits"]:
@@ -67,8 +68,10 @@ class CommitReader:
             else:  # it has no blob if it's deleted, a symbolic link or a submodule
                 changed[entry["path"]] = entry["blob"] if entry["mode"].startswith("100") else ""
         self._ever = {path.removeprefix(self._prefix) for each in self._changes.values() for path in each}
+        """Every path that a commit changed. Those in docs/ are relative to it."""
         pages = sorted(filter(PAGE_OR_COPY.fullmatch, self._ever))
         self._originals = [(page, other) for page in pages for other in files.list_originals(page) if other != page]
+        """Each page that may be a translation, paired with each path that its original can have."""
         assets = (path for path in self._ever if not path.endswith(PAGE_SUFFIXES))
         self._uses = FileUses(project.folder, files.docs, files.config, assets)
         self._find_mark = cache(self._read_mark)
@@ -77,7 +80,10 @@ class CommitReader:
         self._list_used = cache(self._read_used)
 
     def follow(self, read: ReadBlob) -> Trail:
-        """Return the trail through all commits. Each is compared with its first parent, also on a branch."""
+        """Replay all commits, oldest first, and return the trail of what was private in them.
+
+        Each is compared with its first parent, also on a branch. `read` returns a blob's scrambled text.
+        """
         trail = Trail()
         ends: dict[str, _End] = {}
         last_children = {parent: commit for commit, parents in self._parents.items() for parent in parents}
@@ -87,6 +93,7 @@ class CommitReader:
             tree = {file: blob for file, blob in (first.tree | changes).items() if blob}
             trail.state = first.state
             trail.advance(self._describe(tree), read)
+            # Forget the commits that have no child left to replay, since each holds a whole tree.
             ends = {parent: end for parent, end in ends.items() if last_children.get(parent) != commit}
             ends[commit] = _End(tree, trail.state)
         return trail
@@ -125,14 +132,17 @@ class CommitReader:
         return marks
 
     def _read(self, blob: str) -> str:
+        """Return the text of the blob with this ID."""
         return self._blobs.read(blob).decode("utf-8-sig", "replace")
 
     def _read_used(self, page: str, blob: str) -> set[str]:
+        """Return the files that one version of a page names, and the fragments that it includes."""
         text = self._read(blob)
         fragments = (path for path in self._uses.find_included(text, page) if not self._files.is_whole_page(path))
         return {*self._uses.find_meant(text, page), *fragments}
 
     def _read_mark(self, path: str, blob: str) -> bool | None:
+        """Return what one version of a page or a `.meta.yml` says under `private:`; None unless that is clear."""
         is_meta = posixpath.basename(path) == self._files.meta_name
         text = self._read(blob) if is_meta or path.endswith(PAGE_SUFFIXES) else ""
         if _KEY.search(text.lower()):
@@ -141,6 +151,7 @@ class CommitReader:
         return None
 
     def _read_option(self, file: str, blob: str) -> str:
+        """Return the patterns of `private_docs` in one version of a configuration file; empty if it has none."""
         text = self._read(blob)
         if OPTION not in text:
             return ""
@@ -151,6 +162,7 @@ class CommitReader:
         return "\n".join(find_values(config, OPTION))
 
     def _match_patterns(self, text: str) -> set[str]:
-        with suppress(SettingsError):  # likewise
+        """Return which of the paths that Git ever had match a value of `private_docs`; none if it's invalid."""
+        with suppress(SettingsError):  # that commit couldn't be built
             return PrivatePatterns(text, self._files.docs, self._ever).private
         return set()

@@ -52,7 +52,7 @@ class MarkReader:
     """Finds the mark that counts for each file in docs/."""
 
     def __init__(self, docs: Path, files: Iterable[str], meta_name: str) -> None:
-        """Take docs/, the paths of its files, and the name of those that mark a folder."""
+        """Read the marks of all folders. `files` has the paths in docs/, and `meta_name` is usually `.meta.yml`."""
         self._docs = docs
         self._by_folder: dict[str, PrivateMark] = {}
         for path in sorted(files):
@@ -68,7 +68,10 @@ class MarkReader:
         return [folder for folder, mark in self._by_folder.items() if folder and mark is True]
 
     def find_mark(self, path: str) -> PrivateMark:
-        """Return a file's own mark, or else the nearest folder's. A slip inside a private folder does no harm."""
+        """Return a file's own mark, or else the nearest folder's; None if there's none.
+
+        An unclear mark is skipped if the nearest clear one says private, since the file stays out either way.
+        """
         marks = [self._read(path)] if PAGE_OR_COPY.fullmatch(path) else []
         folder = path
         while folder:
@@ -79,6 +82,7 @@ class MarkReader:
         return True if clear[:1] == [True] else next(iter(given), None)
 
     def _read(self, path: str) -> PrivateMark:
+        """Return the mark in a page or a `.meta.yml`, or the problems that make it unclear."""
         read = read_private_mark if PAGE_OR_COPY.fullmatch(path) else read_folder_mark
         try:
             return read(read_leniently(self._docs / path))
@@ -154,10 +158,12 @@ def _is_misnamed_mark(file: Path) -> bool:
 
 @lru_cache(maxsize=4096)
 def _resembles(word: str, meant: str) -> bool:
+    """Return whether a word is close enough to `meant` to be a typo or a translation of it."""
     return SequenceMatcher(None, tidy(word).lower().replace("é", "e"), meant).ratio() >= _SIMILARITY
 
 
 def _may_be_mark(key: str) -> bool:
+    """Return whether the owner may have meant `private` by a key, such as `is_private` or `privado`."""
     return "privat" in key.lower() or _resembles(key, "private")
 
 
@@ -167,6 +173,7 @@ def _find_attempts(head: str) -> Iterator[re.Match[str]]:
 
 
 def _explain(page: str, setting: re.Match[str], text: str) -> TextError:
+    """Return an error at the line of a setting in a page. `text` is the message, with `{key}` for the setting's key."""
     return TextError(Mistake(line_at(page, setting.start("key")), text.format(key=setting["key"])))
 
 

@@ -72,6 +72,9 @@ def match_patterns(patterns: list[str], paths: Iterable[str]) -> set[str]:
 
 
 def is_misplaced(config: Mapping[str, Any]) -> bool:
-    """Return whether a configuration has the option where nothing reads it, as beside `exclude_docs`."""
+    """Return whether a configuration has `private_docs`, or a near spelling, outside the kubefolio plugin's options.
+
+    Nothing reads it there, as beside `exclude_docs`, so the files that it names would be published.
+    """
     plugins = list_plugins(config) | {PLUGIN: None}
     return bool(re.search(r"'private[-_]?[dD]ocs?': ", str({**config, "plugins": plugins, "nav": None})))

@@ -32,6 +32,7 @@ class DocsState(msgspec.Struct):
     blobs: dict[str, str] = {}
     """Git's ID of each file's content, by its path."""
     private: set[str] = set()
+    """The paths of the private files."""
     beside: set[str] = set()
     """Those of the private files that only lie beside a private page."""
     published: set[str] = set()
@@ -45,6 +46,7 @@ class Trail(msgspec.Struct):
     by_path: dict[str, str] = {}
     """Where each file was when it was private."""
     by_blob: dict[str, str] = {}
+    """The path at which each content was private, by its blob ID."""
     used: set[str] = set()
     """The paths that were private for a better reason than lying beside a page."""
     deleted: set[str] = set()
@@ -59,13 +61,18 @@ class Trail(msgspec.Struct):
         return once_private - self.state.private - self.state.published
 
     def advance(self, now: DocsState, read: ReadBlob) -> None:
-        """Go on to the next state."""
+        """Go on to the next state of docs/: record its private files, and the copies and renames of earlier ones.
+
+        `read` returns a blob's scrambled text, by which an edited copy is recognised.
+        """
         before = self.state
         self.state = now
         if not (self.by_path or now.private):
             return
         public = {blob for path, blob in before.blobs.items() if path not in self.by_path or path in before.published}
-        for path, _ in self.overwritten.items() & (now.blobs.items() - before.blobs.items()):
+        # These files are back at the content that they had before private text was pasted into them.
+        reverted = self.overwritten.items() & (now.blobs.items() - before.blobs.items())
+        for path, _ in reverted:
             del self.overwritten[path]
             if self.by_path[path] != path:
                 del self.by_path[path]
@@ -105,7 +112,11 @@ class Trail(msgspec.Struct):
     def _find_sources(
         self, changed: dict[str, str], before: DocsState, gone: set[str], public: set[str], read: ReadBlob
     ) -> dict[str, str]:
-        """Return the blob that Git takes for the source of each changed text that may come from a private one."""
+        """Return the blob that Git takes for the source of each changed text that may come from a private one.
+
+        `changed` has the blobs to check, by path. `gone` has the paths that were removed since `before`, and `public`
+        its public blobs. The result is keyed by the changed blob.
+        """
         # Only a move puts a file in the place of another.
         may_replace = not gone.isdisjoint(self.by_path)
         new = {blob for path, blob in changed.items() if is_text(path) and (may_replace or path not in before.blobs)}
@@ -123,7 +134,10 @@ def is_text(path: str) -> bool:
 
 
 def scramble(content: bytes) -> str:
-    """Return a text that Git finds as similar to others as this one, with a hash in place of each line."""
+    """Return a file's content with a hash in place of each line; empty if it's binary or blank.
+
+    Git finds scrambled texts as similar as their originals, so the last build can be kept without private words.
+    """
     if b"\0" in content or not content.strip():
         return ""
     hashed = re.sub(_CHUNK.encode(), lambda chunk: shake_128(chunk[0]).hexdigest(32)[: len(chunk[0])].encode(), content)
@@ -131,10 +145,16 @@ def scramble(content: bytes) -> str:
 
 
 def _select_suspects(private: Collection[str], new: Collection[str], read: ReadBlob) -> list[str]:
-    """Return the new blobs of which at most half is in no private one. Git finds no other copy, and asking is slow."""
+    """Return the new blobs that share at least half of their text with the private ones.
+
+    Git takes no other blob for a copy, and asking it is slow.
+    """
     known = {chunk for blob in private if new for chunk in re.findall(_CHUNK, read(blob))}
-    unknown = {blob: sum(len(each) for each in re.findall(_CHUNK, read(blob)) if each not in known) for blob in new}
-    return [blob for blob, size in unknown.items() if known and 2 * size <= len(read(blob))]
+    unknown_sizes = {}
+    for blob in new:
+        chunks = re.findall(_CHUNK, read(blob))
+        unknown_sizes[blob] = sum(len(chunk) for chunk in chunks if chunk not in known)
+    return [blob for blob, size in unknown_sizes.items() if known and 2 * size <= len(read(blob))]
 
 
 def _ask_for_sources(old: Collection[str], new: Collection[str], read: ReadBlob) -> dict[str, str]:

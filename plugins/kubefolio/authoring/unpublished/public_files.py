@@ -30,6 +30,7 @@ class PublicFiles:
         others = (path for path in given if posixpath.basename(path) in names)
         kept = (path for path in others if path not in left_out.attachments or (built / path).exists())
         self._paths = {plain(path) for path in (*self._pages, *kept)}
+        """The paths in docs/ of all the owner's files that this site publishes."""
 
     def describe(self) -> Iterator[Problem]:
         """Yield a line with the files that the last build didn't publish, and one with the pages that lost a file."""
@@ -42,6 +43,7 @@ class PublicFiles:
             yield Problem(Severity.ADVICE, f"{_name_some(pages)}: {text}", is_counted=False)
 
     def _has_lost_a_file(self, page: str) -> bool:
+        """Return whether a page links to a picture or another file, not a page, that this build leaves out."""
         written = blank_comments(read_leniently(self._left_out.docs / page))
         shown = self._left_out.unlink(written, page)
         lost = set(list_targets(written)).difference(list_targets(shown)) if shown != written else set()
@@ -55,5 +57,6 @@ class PublicFiles:
 
 
 def _name_some(paths: Sequence[str]) -> str:
+    """Return the first few paths for a message, and how many more there are."""
     names = ", ".join(f"docs/{plain(path)}" for path in paths[:_MAX_NAMES])
     return f"{names} and {len(paths) - _MAX_NAMES} more" if paths[_MAX_NAMES:] else names

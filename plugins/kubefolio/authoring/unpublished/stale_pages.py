@@ -14,7 +14,10 @@ from kubefolio.support.problems import Problem, Severity
 
 
 def judge_private_pages(left_out: LeftOut, links: CrossLinks, blocks: ReferenceBlocks) -> Iterator[Problem]:
-    """Yield one line with their number, if there are any. It names none, because the log may be public."""
+    """Yield advice with the number of private pages that name an application or a namespace that's gone, if any.
+
+    It names no page, because the log may be public.
+    """
     stale = set()
     for path in left_out.private & left_out.withheld:  # none on the private site
         if path.endswith(PAGE_SUFFIXES):
@@ -28,7 +31,7 @@ def judge_private_pages(left_out: LeftOut, links: CrossLinks, blocks: ReferenceB
 
 
 def _check_names(text: str, path: str, links: CrossLinks, blocks: ReferenceBlocks) -> Iterator[bool]:
-    """Yield for each name in a page whether it's wrong."""
+    """Yield for each application and namespace in a page's links, measures and blocks whether it's surely wrong."""
     is_wrong = links.names.is_wrong
     yield from map(is_wrong, links.list_names(text, path))
     for measure in map(parse_measure_name, find_measures(text)):
