@@ -14,6 +14,8 @@ from click.testing import CliRunner
 from msgspec.structs import replace
 
 from kubefolio.cli import main
+from kubefolio.cli.advice.obstacles import Obstacles
+from kubefolio.cli.site import open_site
 from kubefolio.config.load import load_settings
 from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.declared import list_unread
@@ -529,6 +531,8 @@ def test_a_command_that_reads_no_track_record_leaves_that_of_the_last_data():
     configure(gitops=Path("../repo").resolve().as_uri())
     run("build")
     run("check")
+    site = open_site()  # to explain a missed claim, `check` reads the sources a second time
+    Obstacles(site, is_private=True).explain(site.measured.measurements["gitops.owned"].measure)
     shutil.rmtree("../repo")
     shutil.rmtree(cache_folder() / "gitops")
     run("build", "--no-strict")

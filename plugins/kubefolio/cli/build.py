@@ -41,7 +41,6 @@ from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.git_ignore import exclude_from_git
 from kubefolio.support.owner_file import read_duration
-from kubefolio.support.text import shorten_path
 
 
 def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None) -> timedelta | None:
@@ -185,9 +184,9 @@ def _read_chart_policy() -> dict[str, list[str]]:
 def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> ResultLine:
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
-    project = load_project(CONFIG.absolute())  # as MkDocs names it, so that its plugin needn't load it again
+    project = load_project(CONFIG)
     settings = project.settings
-    folder = Path(site_dir or str(project.config.get("site_dir") or "site"))
+    folder = Path(site_dir) if site_dir else project.site_dir
     before = read_record(into / "current" if into else folder)
     policy = Policy(
         is_strict=is_strict,
@@ -205,7 +204,7 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
 
     build = Build(policy)
     # Either way, the old site is only replaced if the block below ends without an error.
-    new_site = add_generation(into) if into else replace_site(folder, Path(), shorten_path(project.docs))
+    new_site = add_generation(into) if into else replace_site(folder, Path(), project.docs)
     with _saying_that_it_stopped(build), new_site as site:
         with working("Building the site"):
             warnings = load_engine(settings.engine).build_site(project, site, build)

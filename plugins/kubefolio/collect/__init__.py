@@ -14,9 +14,9 @@ Terms:
 
 Rules:
 
-- Get facts from `read.read_clusters`, and public ones from `assembly.make_edition`. The import linter keeps the
-  readers and the redactor behind them. To ask about names without publishing facts, use `name_survey.py`.
+- Read sources with `read.read_clusters`, and get public facts from `assembly.make_edition`. The import linter keeps
+  `reading/live.py` and the redactor behind them. To ask about names without publishing facts, use `name_survey.py`.
 - This package reads none of the owner's pages. What it needs from them comes in `wanted.Wanted`.
-- Its problems stop no build by themselves. What must stop every command raises a `support.errors.KubefolioError`.
+- A problem only stops a build if its policy says so. To stop every command, raise a `support.errors.KubefolioError`.
 - Ask `policy.Policy.leaves_traces` before you add to the history: a preview, a trial and `doctor` don't.
 """

@@ -36,7 +36,7 @@ def make_edition(
 ) -> Edition:
     """Return the edition that the settings ask for, with the owner's statements. A public one is redacted.
 
-    A guard that belongs here holds for every site, snapshot and comparison.
+    A guard that belongs here holds for every site, and for every public snapshot and comparison.
 
     Raises:
         SettingsError: a statement names something unknown, or the alias key isn't the site's.
@@ -56,13 +56,13 @@ def make_edition(
         redactor.hidden_software,
         reworded=redactor.catalogue_texts.list_reworded(),
         free_memory=redactor.texts.free_memory,
-        save_aliases=partial(write_aliases, settings, redactor, report),
+        save_aliases=partial(write_aliases, settings, redactor, ignore),
     )
     if any(cluster.facts.example for cluster in clusters):  # the demo has none of the owner's names
         return edition
     last_data_files = list_last_data(project, policy) if policy.uses_earlier_data else []
     edition = _add_remembered_names(edition, settings, stated, last_data_files)
-    edition.save_aliases()
+    write_aliases(settings, redactor, report)
     report(Problem(Severity.ADVICE, notice, is_counted=False) for notice in redactor.list_notices())
     return edition
 

@@ -99,26 +99,28 @@ class Edition:
         """Return what a scan elsewhere has to look for. `private_values` stay here: they can be passwords."""
         if not self.names:
             return ScanNames()
-        private = (known for known in self.known_values if known.kind != "value")
+        private = []
+        for known in self.known_values:
+            is_owners_value = known.kind == "value"
+            if not (is_owners_value or is_home_of_software(known, self.names)):
+                private.append(known)
         unapproved = list_unapproved(self.names, stored=self.stored_unapproved)
-        return ScanNames(
-            tuple(known for known in private if not is_home_of_software(known, self.names)),
-            tuple(known.value for known in unapproved),
-            self.hidden_software,
-        )
+        unapproved_values = tuple(known.value for known in unapproved)
+        return ScanNames(tuple(private), unapproved_values, self.hidden_software)
 
     def add_names(self, stored: ScanNames) -> Edition:
         """Return the edition that also looks for a snapshot's names, apart from those published since."""
         if not self.names:
             return self
         published = {name.lower() for name in self.decisions.names.publish if not self.names.is_kept_private(name)}
-        # A former cluster's node may have had the name of software that this one runs.
+        # A former cluster's node may have had the name of software that this one runs and shows, which is public then.
         running = self.names.found["applications"].keys() & {known.value for known in stored.private}
         published.update(name for name in running if self.names.show(name) == name)
         skipped = published | {known.value for known in self.known_values}
+        added = [known for known in stored.private if known.value not in skipped]
         return replace(
             self,
-            known_values=(*self.known_values, *(known for known in stored.private if known.value not in skipped)),
+            known_values=(*self.known_values, *added),
             hidden_software=(*self.hidden_software, *stored.hidden_software),
             stored_unapproved=(*self.stored_unapproved, *stored.unapproved),
         )
@@ -146,12 +148,18 @@ class Edition:
         return replace(catalogue, scorer=Scorer(replace(standard, exemptions=exemptions)))
 
     def _spell_patterns(self, patterns: Iterable[str]) -> Iterator[str]:
-        """Yield an exemption's entries for this edition. A page lists unused ones, so what may be private goes."""
+        """Yield the applications that an exemption from a check names, as this edition spells them.
+
+        A page lists the entries that match nothing. So one is dropped if it could be a private name that wasn't read.
+        """
         has_real_names = all(cluster.has_real_names for cluster in self.clusters)
         for pattern in patterns:
-            referred = [(speller.refer(pattern), speller.index) for speller in self.spellers.values()]
-            meant = [spelling for spelling, index in referred if spelling in index or is_hidden(spelling)]
-            if meant or not self.names:
+            meant = []  # its spelling in each cluster that has this application, even as a hidden one
+            for speller in self.spellers.values():
+                spelling = speller.refer(pattern)
+                if spelling in speller.index or is_hidden(spelling):
+                    meant.append(spelling)
+            if meant or not self.names:  # the private edition keeps every entry
                 yield from dict.fromkeys(meant or [pattern])
             elif has_real_names or _WILDCARDS.intersection(pattern) or pattern in self.names.list_titles():
                 yield from self.names.show_patterns([pattern])

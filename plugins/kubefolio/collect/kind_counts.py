@@ -40,10 +40,14 @@ def keep_counts(public: FactSet, used: Collection[str]) -> FactSet:
 
 
 def _reduce(reading: Reading[Counts], keep: Callable[[Counts], Counts]) -> Reading[Counts]:
-    return reading if isinstance(reading.value, Missing) else replace(reading, value=tuple(map(keep, reading.value)))
+    """Return a reading with only the part of its counts that `keep` returns. One that failed stays as it is."""
+    if isinstance(reading.value, Missing):
+        return reading
+    return replace(reading, value=tuple(map(keep, reading.value)))
 
 
 def _keep_total(counts: Counts) -> Counts:
+    """Return the number of objects, without how many of them are ready."""
     return Counts(counts.objects)
 
 

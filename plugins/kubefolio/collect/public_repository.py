@@ -16,6 +16,10 @@ def list_published(shown: tuple[FactSet, ...]) -> frozenset[str]:
 
 
 def _has_public_repository(facts: FactSet) -> bool:
+    """Return whether anybody can read what these facts say of their GitOps repository.
+
+    That's so if the facts are redacted already, or if a well-known Git host serves the repository without a login.
+    """
     for repository in seen(facts.repository):
         if facts.edition == "public":
             return True

@@ -115,7 +115,7 @@ def read_clusters(
 
 
 def read_without_saving(project: Project, sources: SourcesSettings, report: ReportProblems = ignore) -> FactSet:
-    """Return what these sources give now, instead of the site's own. Nothing is saved."""
+    """Return what these sources give now, instead of the site's own. Neither the last data nor the history gets it."""
     with_sources = project.with_settings(sources=sources, clusters={}, history="")
     (reading,) = read_clusters(with_sources, NOTHING_MORE, UNSAVED, report)
     return reading.cluster.facts
@@ -262,7 +262,9 @@ class _ClusterReader:
         is_one_of_several = bool(self.name)
         with _handling_bad_snapshot(self.report, only_warns=is_one_of_several):
             snapshot = open_untracked(file, self.settings.aliases, or_collected=self.policy.uses_earlier_data)
-            facts = select_named(snapshot.facts, self.settings.kinds, self.report)
+            facts = snapshot.facts
+            if self.policy.uses_earlier_data:  # pages show the kinds that are named now, even if it lacks them
+                facts = select_named(facts, self.settings.kinds, self.report)
             history = snapshot.history
         if self.late_metrics:  # `try` saves a snapshot without metrics, and its preview asks Prometheus afterwards
             facts = complete_snapshot(self.late_metrics, self.name, facts, self.wanted.catalogue, self.report)

@@ -65,6 +65,7 @@ def choose_key(
 
 
 def _needs_old_key(decisions: Decisions) -> bool:
+    """Return whether `public.yml` lists a name by its alias, which no new key could match to that name."""
     return any(map(ALIAS.fullmatch, (*decisions.names.alias, *decisions.names.hide)))
 
 
@@ -86,6 +87,7 @@ def make_name_filter(settings: PublishingOptions, facts: FactSet, report: Report
     divided = msgspec.structs.replace(facts, splits=settings.applications.splits)
 
     def find_names() -> Names:
+        """Return the names of these facts. That's slow, so it only happens if a message needs them."""
         redactor = make_redactor(settings, (divided,), report)
         redactor.record_spellings(divided)
         return redactor.names

@@ -1,29 +1,29 @@
-"""The order of a build, the rules that stop it, and the scan. The pod and every engine take these steps.
+"""The order of a build, the rules that stop it, and the scan.
 
-    project  = load_project(config_file)            # config/project.py   the owner's files and overrides
-    setup    = set_up(project)                      # steps.py            the profile, and what the pages want
-    readings = read_clusters(project, wanted)       # collect/read.py     the sources, or earlier data
-    edition  = make_edition(readings, project)      # collect/assembly.py statements, conclusions, redaction
-    edition  = prepare_for_site(edition, project)   # collect/for_site.py losses and the history
-    left_out = choose_files(setup)                  # authoring/          drafts and private files
-    measured = measure_site(setup, edition)         # steps.py            the numbers
-    written  = read_written(measured, pages)        # steps.py            claims, projects and incidents
-    made     = generate_pages(measured, claims)     # placement.py        the engine then renders all pages
-    leaks    = check_built(measured, folder)        # scan.py             private data in the finished files
-    replace_site(folder)                            # publish/folders.py  only `kubefolio build` does this
+    load_project            config/project.py      reads the owner's configuration, with the command's overrides
+    refuse_exposed_secrets  steps.py               stops if private data is in Git or in a published folder
+    set_up                  steps.py               reads the profile, and what the pages want of the sources
+    read_clusters           collect/read.py        asks the sources, or takes earlier data
+    make_edition            collect/assembly.py    adds the owner's statements, concludes, and redacts
+    prepare_for_site        collect/for_site.py    refuses a loss of data, and records the history
+    choose_files            authoring/unpublished  leaves out drafts and private files
+    measure_site            steps.py               gives the site its numbers
+    judge_data              rules.py               reports failed sources and old facts
+    read_written            steps.py               reads the claims, projects and incidents
+    generate_pages          placement.py           writes our pages; the engine then renders all pages
+    judge_written           rules.py               reports failed claims and mistakes in the owner's pages
+    check_built             scan.py                scans the finished files for private data
+    replace_site            publish/folders.py     replaces the old site; with `--into`, `add_generation` does
 
-Read `build.Build` first, which calls these from an engine's events, and `rules.py`, which judges their results.
-`check` and `review` go as far as the scan, `doctor` and `readme` as far as the measures, and `snapshot` and `diff` as
-far as `make_edition`. A `Policy` says how the site is being built, such as strictly, as a preview or as a trial.
+A command takes the first and the last step, and `build.Build` the others, as an engine calls it. Plain `mkdocs build`
+writes in place, and only scans if the site lists the gate. `check` and `review` try a build up to the scan. `doctor`,
+`readme` and `build --markdown` have no engine, and stop after `measure_site`. `snapshot` and `diff` make no site: they
+call `read_clusters`, and for public facts `make_edition`.
 
-Write a guard once, at the step where every command that needs it passes:
+Write a guard once: in `make_edition` for all facts that become public, in `prepare_for_site` or `prepare_for_snapshot`
+for those that are shown or saved, in `judge_written` for the owner's pages, and in `check_built` for the built files.
 
-- `read_clusters` is for what a source may give, and `make_edition` for all facts that become public.
-- `prepare_for_site` is for facts that pages will show, and `prepare_for_snapshot` for facts that get saved.
-- `steps.refuse_exposed_secrets` is for the site's folder before anything is read, and `rules.py` for its pages.
-- `scan.check_built` is for the files that get published.
-
-To *judge* is to yield a `Problem` for each thing that's wrong. Pass problems to `report`, and don't log them. A build's
-`report` raises a `PublishError` if `collect.policy.Policy.stops_at` one of them. *Written* pages are the owner's, and
-*made* ones are generated. *Kept* results are reused between a preview's builds: see `inputs.py`.
+To *judge* is to yield a `Problem` for each thing that's wrong. Pass it to `report`, which raises a `PublishError` if
+`collect.policy.Policy.stops_at` it. Only a leak stops a pod, and `check` only lists what would stop a strict build.
+*Written* pages are the owner's, and *made* ones are generated. *Kept* results are reused by a preview: see `inputs.py`.
 """

@@ -216,6 +216,7 @@ class Build:
             return self._read_given_facts(setup, self.report)
 
         def read_sources(late: LateMetrics | None) -> SiteFacts:
+            """Return new facts with their sources' problems, which later builds of a preview report again."""
             facts = steps.read_facts(setup.project, setup.wanted, self.policy, self.report, late)
             of_sources = [problem for problem in self.log.reported if problem.source]
             return replace(facts, problems=tuple(of_sources))

@@ -60,9 +60,7 @@ def list_paths(clusters: Fleet, site: PageOptions, ledger: Ledger, taken: Mappin
         paths = [file.path for file in layout.render_shared(site)]
         for cluster in clusters:
             paths += layout.list_cluster_paths(cluster, data_by_cluster[cluster.name])
-        if clusters[0].name:
-            paths += (
-                file.path
-                for file in layout.render_overview(clusters, data_by_cluster, site, ledger, measure_fleet(taken))
-            )
+        if clusters[0].name:  # only a site with several clusters names them, and has an overview
+            overview = layout.render_overview(clusters, data_by_cluster, site, ledger, measure_fleet(taken))
+            paths += (file.path for file in overview)
         return sorted(paths)

@@ -46,12 +46,13 @@ def _count_problems(problems: Iterable[Problem], policy: Policy) -> int:
 
 
 def _find_failed_sources(facts: FactSet) -> set[str]:
+    """Return the sources of which any reading or query failed, even if earlier data stands in for it."""
     sources = set[str]()
     for _, reading in readings(facts):
         if reading.origin.failure or is_failure(reading.value):
             sources.add(reading.origin.source)
     if any(result.from_snapshot or is_failure(result.series) for result in seen(facts.queries)):
         sources.add("prometheus")
-    if lists_nothing(facts):
+    if lists_nothing(facts):  # the API server answers, but refuses every list
         sources.add("kubernetes")
     return sources

@@ -214,6 +214,7 @@ def read_written(
 
 
 def locate_targets(project: Project) -> Iterator[Place]:
+    """Yield the line of each entry of `portfolio.targets`, so that a message about a target can point to it."""
     for file, options in find_options(project.config_file):
         targets = child(child(options, "portfolio"), "targets")
         if isinstance(targets, yaml.SequenceNode):

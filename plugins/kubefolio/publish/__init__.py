@@ -7,10 +7,10 @@ Terms:
 
 - A *generation* is one built site below `--into`. The link `current` leads to the one that's served.
 - The *record* says what a build could read, so that the next one can notice a loss.
-- The *seal* marks a finished, scanned public site.
+- The *seal* marks a public site that was built and scanned. The old site's dotfiles are kept, and aren't scanned.
 
 Rules:
 
-- The old site stays as it is until the new one has passed the scan.
-- Nothing scans what this package adds to a site, so add nothing that comes from a cluster or the owner's files.
+- With `kubefolio build`, the old site stays as it is until the new one has passed the scan.
+- Nothing scans what this package adds to a site, so show the scan whatever you'll add of the owner's options.
 """

@@ -64,7 +64,7 @@ class Problem:
     cause: Cause = ""
     """Set if a command treats problems with this cause in a way of their own."""
     subject: str = ""
-    """The name or the claim that it's about. A preview counts problems with the same cause and subject once."""
+    """What it's about, such as a name, a claim, a kind or a step of Helm. Problems are summed up or matched by it."""
     parts: tuple[str, ...] = ()
     """If it sums up several problems, the message of each. `doctor` lists them."""
     summary: str = ""

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import cached_property, partial
 
+from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.site import OwnSite
 from kubefolio.collect.policy import INSPECTION
-from kubefolio.collect.wanted import Wanted
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
@@ -109,7 +110,8 @@ class Obstacles:
             return site.edition.clusters
         try:
             private = site.project.with_settings(edition="private")
-            return read_facts(private, Wanted(site.measured.catalogue), INSPECTION, ignore).edition.clusters
+            wanted = replace(list_wanted(private), catalogue=site.measured.catalogue)
+            return read_facts(private, wanted, INSPECTION, ignore).edition.clusters
         except KubefolioError:
             return site.edition.clusters
 

@@ -37,7 +37,7 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.read import read_without_saving
 from kubefolio.config.load import load_settings
-from kubefolio.config.project import Project
+from kubefolio.config.project import load_project
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_FILE
@@ -138,7 +138,7 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     cluster = settings.sources.kubernetes or KubernetesSettings()
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
     with working("Reading"):
-        facts = read_without_saving(Project(CONFIG, settings), sources)
+        facts = read_without_saving(load_project(CONFIG), sources)
     return state_exposure(facts, settings.exposure)
 
 

@@ -23,8 +23,10 @@ from kubefolio.engines.mkdocs import internals
 from kubefolio.engines.mkdocs.generated import GeneratedPage, find_source
 from kubefolio.engines.mkdocs.log import open_log
 from kubefolio.engines.mkdocs.preview_log import Logged, follow_build
+from kubefolio.engines.mkdocs.problems import attach
 from kubefolio.pipeline.build import Build
 from kubefolio.support.errors import KubefolioError
+from kubefolio.support.problems import Problem, Severity
 
 if TYPE_CHECKING:
     from wsgiref.types import StartResponse, WSGIEnvironment
@@ -63,11 +65,16 @@ def _run_markdown_plugins(build: Build, markdown: str, *, page: Page, config: Mk
             raise
         path = page.file.src_uri
         if isinstance(error, KubefolioError | TemplateError):
-            text = describe_macro_mistake(build.project, path, str(error)).text
+            _log_mistake(describe_macro_mistake(build.project, path, str(error)))
         else:
-            text = f"docs/{path}: {internals.find_failed_plugin(error)} failed: {type(error).__name__}: {error}"
-        log.error(text)  # noqa: TRY400
+            text = f"{internals.find_failed_plugin(error)} failed: {type(error).__name__}: {error}"
+            _log_mistake(Problem(Severity.ERROR, text, f"docs/{path}"))
         return f"# {read_title(markdown, path)}"  # for the menu. The text may still have parts that aren't public
+
+
+def _log_mistake(problem: Problem) -> None:
+    """Log why a page is left empty. `find_failure` knows such a record by this module's logger."""
+    log.error(problem.text, extra=attach(problem))
 
 
 def _guard_rendering(page: Page, **_: object) -> None:
@@ -75,7 +82,7 @@ def _guard_rendering(page: Page, **_: object) -> None:
         try:
             type(page).render(page, config, files)
         except Exception as error:  # noqa: BLE001  # of any Markdown extension
-            log.error("docs/%s: %s", source.src_uri, error)  # noqa: TRY400
+            _log_mistake(Problem(Severity.ERROR, str(error), f"docs/{source.src_uri}"))
             page.markdown = ""  # the blog would render it again for an excerpt
             page.content = ""
             page.toc = TableOfContents([])  # plugins such as autorefs read it
@@ -95,7 +102,7 @@ def _drop_missing_templates(env: Environment, *, files: Files, **_: object) -> N
             try:
                 env.get_template(str(name))
             except TemplateNotFound:
-                log.error("docs/%s: the theme has no template '%s'", file.src_uri, name)  # noqa: TRY400
+                _log_mistake(Problem(Severity.ERROR, f"the theme has no template '{name}'", f"docs/{file.src_uri}"))
                 del file.page.meta["template"]
 
 

@@ -27,7 +27,7 @@ def warn_and_go_on(text: str) -> None:
 
 def log_problem(problem: Problem, *, is_error: bool = False) -> None:
     """Log a problem at the level that fits it. The record has the problem too, for those of ours that read the log."""
-    extra = {_PROBLEM: problem}
+    extra = attach(problem)
     if is_error:
         log.error(problem.text, extra=extra)
     elif problem.severity is Severity.NOTE:
@@ -38,8 +38,13 @@ def log_problem(problem: Problem, *, is_error: bool = False) -> None:
         log.warning(problem.text, extra=extra)
 
 
+def attach(problem: Problem) -> dict[str, Problem]:
+    """Return the `extra` argument that lets a log record carry a problem."""
+    return {_PROBLEM: problem}
+
+
 def find_problem(record: logging.LogRecord) -> Problem | None:
-    """Return the problem that `log_problem` has logged; None for any other line of the log."""
+    """Return the problem that a record carries; None for any other line of the log."""
     return getattr(record, _PROBLEM, None)
 
 

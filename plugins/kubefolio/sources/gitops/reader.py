@@ -107,7 +107,7 @@ def read(
 
     `cache_dir` keeps fetched objects, parsed files, charts and what the log said between runs.
     `report` gets what Helm says when it fails.
-    `named` is the option `kinds`, and `warn_of_named` gets a line for each entry that Git lacks.
+    `named` is the option `kinds`, and `report_of_named` gets a line for each entry that Git lacks.
     """
     with ExitStack() as stack:
         opened = stack.enter_context(checkout.opened(settings, cache_dir))
