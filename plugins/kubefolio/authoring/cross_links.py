@@ -9,7 +9,8 @@ from markupsafe import Markup
 
 from kubefolio.authoring.application_names import NamedPage
 from kubefolio.authoring.links import list_targets, resolve_link, rewrite_html_links, rewrite_links
-from kubefolio.authoring.notes import Moved, Notes, name_note
+from kubefolio.authoring.notes import Notes, name_note
+from kubefolio.authoring.page_addresses import Moved
 from kubefolio.authoring.page_files import name_original
 from kubefolio.authoring.page_macros import list_shown_applications
 from kubefolio.authoring.site import MeasuredSite

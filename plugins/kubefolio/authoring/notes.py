@@ -1,17 +1,15 @@
 """Notes: the owner's pages that stand at the top of a generated page."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable
 from typing import Any
 
 from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.authoring.page_addresses import Moved
 from kubefolio.authoring.page_files import name_original
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, NOTES, Places
 from kubefolio.rendering.markdown_extension import folder_of
 from kubefolio.support.problems import Place, Problem
-
-Moved = Mapping[str, Sequence[str]]
-"""The paths of its successors, by the path of an application's page that's gone."""
 
 
 class Notes:

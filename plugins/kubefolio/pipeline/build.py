@@ -12,7 +12,7 @@ from typing import Any
 
 from kubefolio.authoring import macros, summaries
 from kubefolio.authoring.cross_links import CrossLinks
-from kubefolio.authoring.notes import Moved
+from kubefolio.authoring.page_addresses import Moved
 from kubefolio.authoring.published_url import find_published_url
 from kubefolio.authoring.reference_blocks import ReferenceBlocks
 from kubefolio.authoring.site import MeasuredSite, Setup

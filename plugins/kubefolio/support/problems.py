@@ -60,7 +60,7 @@ class Problem:
     source: str = ""
     """The source that failed: kubernetes, gitops or prometheus."""
     option: str = ""
-    """The option that it's about, if `doctor` shows it with that option's results."""
+    """The option that it's about."""
     cause: Cause = ""
     """Set if a command treats problems with this cause in a way of their own."""
     subject: str = ""

@@ -4,6 +4,7 @@ import os
 import posixpath
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from functools import cached_property
 from itertools import filterfalse
 from pathlib import PurePosixPath
@@ -233,10 +234,11 @@ class PrivateFiles:
         public = self._list_public(held)
         shared = self._uses.list_included(public)
         for path in self.paths.intersection([*shared, *self._uses.appended]):
-            source = posixpath.normpath(f"docs/{shared[path]}") if path in shared else "auto_append"
-            self.mistakes.add(
-                Problem(Severity.ERROR, f"includes docs/{path}, which is private. Link to it instead", source)
-            )
+            problem = Problem(Severity.ERROR, f"includes docs/{path}, which is private. Link to it instead")
+            if path in shared:
+                self.mistakes.add(replace(problem, file=posixpath.normpath(f"docs/{shared[path]}")))
+            else:
+                self.mistakes.add(replace(problem, option="auto_append"))
         held.difference_update(shared, public, self.patterns.excepted)
         self.attachments.update(path for path in held if not path.endswith(PAGE_SUFFIXES))
         self.paths |= held - self.attachments
