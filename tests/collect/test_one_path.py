@@ -78,3 +78,15 @@ def test_a_build_loads_its_settings_once():
     with cProfile.Profile() as profile:
         assert run(["build"], DUMP).exit_code == 0
     assert pstats.Stats(profile).get_stats_profile().func_profiles["load_settings"].ncalls == "1"
+
+
+def test_a_build_names_the_owners_files_by_their_short_paths():
+    assert "✗ none.json: " in run(["build"], {"snapshot": "none.json"}).output
+
+
+def test_converting_a_snapshot_adds_no_kinds_to_it():
+    write_snapshot(namespaces("zebra"), Path("lab.json"))
+    Path("docs/index.md").write_text("[3](measure:kinds.widgets.example.com.total) widgets\n")
+    result = run(["snapshot"], {"snapshot": "lab.json", "kinds": ["widgets.example.com"]})
+    assert result.exit_code == 0
+    assert "widgets" not in result.output + Path("snapshot.json").read_text()

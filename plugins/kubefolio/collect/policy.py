@@ -31,7 +31,8 @@ class Policy:
     is_inspection: bool = False
     """The command looks at the facts and builds no site, so it records nothing and reads no past commits."""
     uses_earlier_data: bool = True
-    """A snapshot or the last data may stand in for a failed reading, and gives the scan more names."""
+    """The facts are for pages: a snapshot or the last data may stand in for a failed reading, and gives the scan more
+    names, and a snapshot is fitted to today's options. If False, the facts stay exactly as they were read."""
     saves_last_data: bool = True
     """False if only some of the site's sources are read, or others than its own."""
     served: Path | None = None

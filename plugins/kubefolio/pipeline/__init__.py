@@ -16,14 +16,15 @@
     replace_site            publish/folders.py     replaces the old site; with `--into`, `add_generation` does
 
 A command takes the first and the last step, and `build.Build` the others, as an engine calls it. Plain `mkdocs build`
-writes in place, and only scans if the site lists the gate. `check` and `review` try a build up to the scan. `doctor`,
-`readme` and `build --markdown` have no engine, and stop after `measure_site`. `snapshot` and `diff` make no site: they
-call `read_clusters`, and for public facts `make_edition`.
+writes in place, and only scans if the site lists the gate. `check` and `review` try a build without `judge_data`.
+`doctor` and `readme` stop after `measure_site`, and `build --markdown` then writes our pages, unjudged and unscanned.
+`snapshot` and `diff` only call `read_clusters` and, for public facts, `make_edition`.
 
-Write a guard once: in `make_edition` for all facts that become public, in `prepare_for_site` or `prepare_for_snapshot`
-for those that are shown or saved, in `judge_written` for the owner's pages, and in `check_built` for the built files.
+Write a guard once. For all facts that become public, raise a `KubefolioError` in `make_edition`: that stops every
+command. `prepare_for_site` is for a site's facts, and `prepare_for_snapshot` for those of a public snapshot.
 
-To *judge* is to yield a `Problem` for each thing that's wrong. Pass it to `report`, which raises a `PublishError` if
-`collect.policy.Policy.stops_at` it. Only a leak stops a pod, and `check` only lists what would stop a strict build.
-*Written* pages are the owner's, and *made* ones are generated. *Kept* results are reused by a preview: see `inputs.py`.
+To *judge* is to yield a `Problem` for each thing that's wrong: in `judge_written` for the owner's pages, and in
+`check_built` for the built files. `report` takes them, and only a build's stops, if `collect.policy.Policy.stops_at`
+one. Of those, only a leak stops a pod, and `check` only lists what would stop a strict build.
+*Written* pages are the owner's, and *made* ones are generated. `inputs.py` *keeps* results between a preview's builds.
 """

@@ -53,6 +53,6 @@ def _find_failed_sources(facts: FactSet) -> set[str]:
             sources.add(reading.origin.source)
     if any(result.from_snapshot or is_failure(result.series) for result in seen(facts.queries)):
         sources.add("prometheus")
-    if lists_nothing(facts):  # the API server answers, but refuses every list
+    if lists_nothing(facts):  # this includes an API server that answers, but refuses every list
         sources.add("kubernetes")
     return sources

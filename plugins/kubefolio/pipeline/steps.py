@@ -86,8 +86,17 @@ def refuse_exposed_secrets(project: Project, published: Sequence[Path]) -> None:
 def set_up(
     project: Project, *, language: str, places: Places, exceptions: tuple[Exempt, ...] | None, look: bool
 ) -> Setup:
-    """Read the owner's profile and measures. The keyword arguments say how the engine builds the site."""
+    """Return all that the owner's files say about a site, before any source is read.
+
+    Args:
+        project: The owner's site.
+        language: The code of the language that it's built in.
+        places: Which pages are generated, and in which folder.
+        exceptions: What the scan accepts, which a page lists; None if the scan doesn't run.
+        look: Whether the engine's theme can have kubefolio's design.
+    """
     settings = project.settings
+    # Every build passes here, so this is where Git learns to ignore private files that earlier builds have left.
     ignore_leftovers(project.folder, locate_private(Path(settings.history)))
     defaults = {name: f"{settings.prefix}{name}/" for name in ("projects", "incidents")}
     profile = parse_profile({**defaults, **choose_texts(settings.portfolio, language)})

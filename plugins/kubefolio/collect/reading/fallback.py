@@ -70,16 +70,22 @@ def open_fallback(path: Path, live: FactSet, aliases: AliasSettings) -> Snapshot
 
 def fall_back(live: FactSet, snapshot: FactSet, report: ReportProblems) -> FactSet:
     """Replace failed live readings by the snapshot's. Resources that are now forbidden or absent stay Missing."""
-    answers = _fall_back_on_answers(live.queries, snapshot.queries, report, adds_traffic=lacks_routes(live))
+    skipped_traffic = lacks_routes(live)  # without all routes, Prometheus isn't asked for traffic
+    answers = _fall_back_on_answers(live.queries, snapshot.queries, report, adds_traffic=skipped_traffic)
     named_kinds = complete_named(live, snapshot, _replace_failed)
     replacements: dict[str, Any] = {"queries": answers, "named_kinds": named_kinds}
     for name, reading in readings(live):
         if is_failure(reading.value):
             replacements[name] = _replace_failed(reading, getattr(snapshot, name))
-    # A public snapshot's objects have aliases, so they need the groups and roles that were found from the real names.
-    groups = live.groups if snapshot.groups is None else (*snapshot.groups, *(live.groups or ()))
-    corrections = live.corrections or snapshot.corrections
-    roles = (*snapshot.roles, *live.roles) if "deployments" in replacements else live.roles
+
+    # The snapshot's objects also need what was concluded from their real names, since aliases no longer tell that.
+    groups = live.groups  # which objects are one application; None if that wasn't recorded
+    if snapshot.groups is not None:
+        groups = (*snapshot.groups, *(live.groups or ()))
+    roles = live.roles  # which workloads are the DNS or a tunnel, for example
+    if "deployments" in replacements:  # only then are the workloads the snapshot's
+        roles = (*snapshot.roles, *live.roles)
+    corrections = live.corrections or snapshot.corrections  # both come from the same option, so one is enough
     return msgspec.structs.replace(live, groups=groups, roles=roles, corrections=corrections, **replacements)
 
 

@@ -73,7 +73,8 @@ def _find_site_folder(config_file: Path) -> Path:
 def find_sources_folder(config_file: Path, sources: SourcesSettings) -> Path:
     """Return a path in the cache whose name is the sources key: a hash of the site, the cluster and the repository.
 
-    So data from another context or branch never stands in for these sources. 1.7.0 saved the last data at that path.
+    The key is a part of each saved file's name, so data from another context or branch never stands in for these
+    sources. Nothing is written at the path itself. It's only read to migrate the last data that 1.7.0 saved there.
     """
     cluster = None
     if sources.kubernetes:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.name_survey import list_scan_names
@@ -71,25 +71,39 @@ def add_scan_names(
 
     Each of the `clusters` has its facts first, and then its snapshot. `files` have the site's other last data.
     """
-    read_now = (own[0].facts for own in clusters)
+    read_now = (of_cluster[0].facts for of_cluster in clusters)
     remembered = list(recall_names(settings, files, read_now))
     for snapshot in chain(*clusters, remembered):
         if snapshot.names:
             edition = edition.add_names(snapshot.names)
+            # If that cluster has been replaced since, this says that the scan still knows its names.
             edition = replace(edition, remembered_ids=edition.remembered_ids | {cluster_of(snapshot.facts)})
-    has_all = not settings.cluster_names[1:]  # `--from NAME` doesn't read a site's other clusters
-    has_any = bool(remembered)
-    for own in clusters:
-        facts = own[0].facts
+    names_known = _judge_names_known(settings, clusters, remembered)
+    return edition if names_known == "all" else replace(edition, names_known=names_known)
+
+
+def _judge_names_known(
+    settings: Settings, clusters: Sequence[Sequence[Snapshot]], remembered: Sequence[Snapshot]
+) -> Literal["all", "some", "none"]:
+    """Return how many of the site's real names the scan knows, from this run's data and the `remembered` last data.
+
+    Each of the `clusters` has its facts first, and then its snapshot. It's "all" if every cluster has real names for
+    every kind of object, and "none" if nothing with real names was read at all.
+    """
+    has_unread_clusters = len(settings.cluster_names) > 1  # `--from NAME` only reads one of them
+    knows_all = not has_unread_clusters
+    knows_some = bool(remembered)
+    for snapshots in clusters:
+        facts = snapshots[0].facts
         of_same_cluster = [snapshot for snapshot in remembered if cluster_of(snapshot.facts) == cluster_of(facts)]
-        of_same_cluster += (snapshot for snapshot in own if not is_other_cluster(snapshot.facts, facts))
+        of_same_cluster += (snapshot for snapshot in snapshots if not is_other_cluster(snapshot.facts, facts))
         with_real_names = [each.facts for each in of_same_cluster if each.names or each.facts.edition == "private"]
-        has_all &= _has_all_names(facts, with_real_names)
+        knows_all &= _has_all_names(facts, with_real_names)
         values = (reading.value for each in with_real_names for _, reading in readings(each))
-        has_any |= any(not isinstance(value, Missing) for value in values)
-    if has_all:
-        return edition
-    return replace(edition, names_known="some" if has_any else "none")
+        knows_some |= any(not isinstance(value, Missing) for value in values)
+    if knows_all:
+        return "all"
+    return "some" if knows_some else "none"
 
 
 def _has_all_names(facts: FactSet, named: Sequence[FactSet]) -> bool:

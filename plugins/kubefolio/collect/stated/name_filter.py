@@ -28,12 +28,14 @@ class NameFilter:
         shows_all: bool = False,
         refer: Callable[[str], str] = str,
     ) -> None:
-        """Take the function that returns which names are public. It's called at most once, and only for a mistake.
+        """Take what decides which names a message about a wrong option may have.
 
-        `refer` gives an application's public name where the facts lack the real ones, as in a public snapshot.
+        `find_names` returns the cluster's names with the owner's decisions. That's slow, so it's only called when a
+        message is written. `shows_all` allows every name, as for the private edition. `refer` gives an application's
+        public name where the facts lack the real ones, as in a public snapshot.
         """
         self._refer = refer
-        self._find_names = find_names and cache(find_names)  # only a mistake is worth the time
+        self._find_names = find_names and cache(find_names)
         self._shows_all = shows_all
 
     def may_say(self, name: str) -> bool:

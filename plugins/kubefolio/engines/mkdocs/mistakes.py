@@ -73,7 +73,7 @@ def _run_markdown_plugins(build: Build, markdown: str, *, page: Page, config: Mk
 
 
 def _log_mistake(problem: Problem) -> None:
-    """Log why a page is left empty. `find_failure` knows such a record by this module's logger."""
+    """Log why a page can't be shown as written. `find_failure` knows such a record by this module's logger."""
     log.error(problem.text, extra=attach(problem))
 
 
