@@ -9,8 +9,7 @@ from kubefolio.collect.for_site import prepare_for_site
 from kubefolio.collect.for_snapshot import prepare_for_snapshot
 from kubefolio.collect.policy import DEFAULT, SNAPSHOT
 from kubefolio.collect.read import ClusterReading, read_clusters
-from kubefolio.config.mkdocs_yml import read_config
-from kubefolio.config.project import Project
+from kubefolio.config.project import describe_project
 from kubefolio.facts.fleet import Cluster
 from kubefolio.measures import CATALOGUE
 from kubefolio.support.problems import ignore
@@ -29,8 +28,7 @@ def read_site(
     config_file=CONFIG,
     with_track_record=False,
 ):
-    config = read_config(config_file)
-    project = Project(config_file, settings, config, config)
+    project = describe_project(config_file, settings)
     wanted = replace(list_wanted(project), catalogue=catalogue)
     if with_track_record:
         wanted = replace(wanted, has_track_record=True)
@@ -40,5 +38,5 @@ def read_site(
 
 
 def make_public(settings, facts):
-    edition = make_edition([ClusterReading(Cluster("", facts))], Project(CONFIG, settings), SNAPSHOT)
+    edition = make_edition([ClusterReading(Cluster("", facts))], describe_project(CONFIG, settings), SNAPSHOT)
     return prepare_for_snapshot(edition, facts, (), ignore)

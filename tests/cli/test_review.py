@@ -194,15 +194,16 @@ def backed_up(folder: Path) -> Path:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("audit", "state"), [("ask", "private until you decide"), (None, "public")])
-def test_the_audit_is_offered_until_the_owner_decides(backed_up: Path, audit: str | None, state: str) -> None:
-    if audit is None:
+@pytest.mark.parametrize("has_other_decisions", [False, True])
+def test_the_audit_is_offered_until_the_owner_decides(backed_up: Path, has_other_decisions: bool) -> None:
+    if has_other_decisions:
         (backed_up / "public.yml").write_text("software: publish\n")
     for command in (["doctor"], ["review", "--yes"]):
         assert re.search(
-            rf"Your audit is {state}:(.*\n)+.*headed \"1 of \d+ protections? verified", run(*command).output
+            r"Your audit is private until you decide:(.*\n)+.*headed \"1 of \d+ protections? verified",
+            run(*command).output,
         )
-    assert read_decisions(backed_up).audit == audit
+    assert read_decisions(backed_up).audit == "ask"
     assert "the audit is public" in type_in("no\n")
     assert "audit" not in run("doctor").output + type_in()
 

@@ -69,7 +69,7 @@ def test_reading_git_does_not_import_the_kubernetes_client():
 import sys
 from kubefolio.sources.gitops.describe import network, volumes
 from kubefolio.sources.gitops import reader
-(claim,) = volumes.claims([], [{"persistence": {"size": "1Ki"}}], network.Place("shop", "web"))
+(claim,) = volumes.claims([], [{"persistence": {"size": "1Ki"}}], network.ReleaseName("shop", "web"))
 print(claim.requested_bytes, "kubernetes" in sys.modules)
 """
     assert subprocess.check_output([sys.executable, "-c", script], text=True).split() == ["1024", "False"]

@@ -22,9 +22,9 @@ class Project:
     config_file: Path
     """Its `mkdocs.yml`, which may stand for a file with another name, or be missing."""
     settings: Settings
-    config: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    config: Mapping[str, Any] = field(compare=False)
     """All of its configuration. Changing the menu, say, changes neither facts nor measures, so it isn't compared."""
-    options_config: Mapping[str, Any] = field(default_factory=dict, compare=False)
+    options_config: Mapping[str, Any] = field(compare=False)
     """The configuration with the plugins' options. It's `config`, unless `zensical.toml` leaves them to MkDocs'."""
 
     @property
@@ -73,11 +73,17 @@ def load_project(config_file: Path, options: Mapping[str, Any] | None = None, si
     Raises:
         SettingsError: the configuration or `public.yml` has a mistake.
     """
+    unloaded = describe_project(config_file, Settings())  # it only lacks the settings
+    if options is None:
+        options = unloaded.options_of(PLUGIN)
+    site_url = site_url or str(unloaded.config.get("site_url") or "")
+    return replace(unloaded, settings=load_settings(config_file, options, site_url))
+
+
+def describe_project(config_file: Path, settings: Settings) -> Project:
+    """Return the site with this `mkdocs.yml`, for a command that has its settings already, such as `init`."""
     file = locate_config(config_file)
     options_file = locate_options(config_file)
     config = read_config_file(file)
     options_config = config if options_file == file else read_config_file(options_file)
-    if options is None:
-        options = select_options(options_config, options_file, PLUGIN)
-    settings = load_settings(config_file, options, site_url or str(config.get("site_url") or ""))
     return Project(config_file, settings, config, options_config)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 from kubefolio.authoring.wanted import list_wanted
@@ -11,7 +10,7 @@ from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.collect.recording.history import read_lines
 from kubefolio.collect.recording.public_history import choose_public_values, describe_committed, has_private_values
-from kubefolio.config.project import load_project
+from kubefolio.config.project import describe_project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.past.history_parts import IsPublic
@@ -36,7 +35,7 @@ def warn_of_disclosure(settings: Settings, file: str = PUBLIC_FILE) -> list[Resu
 
 def examine_histories(settings: Settings) -> Iterator[ResultLine]:
     """Yield a warning for each history with totals that the site hides: on disk, or in the last commit."""
-    project = replace(load_project(CONFIG), settings=settings)
+    project = describe_project(CONFIG, settings)
     wanted = list_wanted(project)
     for name in settings.clusters or ("",):
         cluster = project.of_cluster(name).settings
