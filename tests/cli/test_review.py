@@ -195,7 +195,7 @@ def backed_up(folder: Path) -> Path:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_other_decisions", [False, True])
-def test_the_audit_is_offered_until_the_owner_decides(backed_up: Path, has_other_decisions: bool) -> None:
+def test_the_audit_is_offered_until_the_owner_decides(backed_up: Path, *, has_other_decisions: bool) -> None:
     if has_other_decisions:
         (backed_up / "public.yml").write_text("software: publish\n")
     for command in (["doctor"], ["review", "--yes"]):
