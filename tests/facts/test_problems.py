@@ -6,7 +6,8 @@ import msgspec
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.problems import failed_sources, list_problems
+from kubefolio.facts.problems import failed_sources, list_problems, sum_up_problems
+from kubefolio.support.language import Message
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import missing
 
@@ -35,6 +36,27 @@ def test_fallback_is_reported_with_the_failure_it_replaces() -> None:
     origin = msgspec.structs.replace(pods.origin, from_snapshot=True, failure=Missing("kubernetes: pods: timed out"))
     facts = msgspec.structs.replace(scenario("healthy"), pods=msgspec.structs.replace(pods, origin=origin))
     assert list_problems(facts) == ("kubernetes: pods: timed out. Using the last snapshot",)
+
+
+def test_kinds_that_fail_for_one_reason_share_a_line():
+    def failed(kind, reason):
+        return missing(Message("kubernetes: {kind}: {reason}", kind=kind, reason=reason))
+
+    facts = msgspec.structs.replace(
+        scenario("healthy"),
+        nodes=failed("nodes", "HTTP 500"),
+        pods=failed("pods", "HTTP 500"),
+        services=failed("services", "timed out"),
+    )
+    assert sum_up_problems(facts) == ["kubernetes: nodes: HTTP 500 (and 1 more)", "kubernetes: services: timed out"]
+
+
+def test_queries_are_summed_up_whatever_their_ids_contain():
+    queries = scenario("healthy").queries
+    timed_out = msgspec.structs.replace(queries.known[0], series=Missing("timed out", "failed"))
+    results = tuple(msgspec.structs.replace(timed_out, id=name) for name in ("disk: free", "disk: used"))
+    facts = msgspec.structs.replace(scenario("healthy"), queries=msgspec.structs.replace(queries, value=results))
+    assert sum_up_problems(facts) == ["prometheus: query disk: free: timed out (and 1 more)"]
 
 
 def test_failed_query_is_reported() -> None:

@@ -19,7 +19,6 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.collect.reading.without_waiting import BEING_READ, WAS_READ
 from kubefolio.facts.merge import seen
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.support.files import cache_folder
@@ -34,6 +33,8 @@ from tests.real.servers.preview import Preview, serve
 from tests.real.servers.prometheus import running_prometheus
 
 pytestmark = pytest.mark.usefixtures("own_cache")
+BEING_READ = "Prometheus is still being read. The pages get its metrics when it's done"
+WAS_READ = "Prometheus has been read"
 ON_THE_PAGE = "Prometheus is still being read. This page updates"
 AGAIN = "Prometheus is being read again"
 AVAILABILITY = "api.availability.30d"

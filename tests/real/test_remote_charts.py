@@ -330,9 +330,9 @@ def test_no_server_is_contacted_without_the_option_and_a_silent_one_is_given_up(
         with pytest.raises(BlockingIOError):
             silent.accept()
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, chart_timeout_s=0.3)
-        assert "doesn't answer in time. Check the connection" in warning
+        assert "doesn't answer in time. Check the connection" in warning.text
         _, [warning] = read_applications(tmp_path, files, pull_charts=True, timeout_s=0.3)
-        assert "doesn't answer in time" in warning
+        assert "doesn't answer in time" in warning.text
 
 
 def test_a_silent_server_is_waited_for_once_and_gives_one_warning(tmp_path):

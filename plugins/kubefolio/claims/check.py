@@ -9,7 +9,7 @@ from math import inf
 from typing import Literal
 
 from kubefolio.claims.expectation import build_test, is_all, parse_amount, parse_terms
-from kubefolio.claims.ledger import Claim, Ledger, refuse
+from kubefolio.claims.ledger import Claim, Ledger
 from kubefolio.claims.targets import settle_target
 from kubefolio.claims.totals import (
     NOT_ITS_TOTAL,
@@ -27,9 +27,11 @@ from kubefolio.measures.applications import explain_unknown
 from kubefolio.measures.base import STAND_IN, Bounds, Unit, format_bounds, format_value
 from kubefolio.measures.coverage import COVERED, find_least
 from kubefolio.measures.part_and_total import name_failures, split_total
+from kubefolio.support.errors import LedgerError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import Message, use_language
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.problems import Problem, Severity
 from kubefolio.support.terminal import plain
 
 Outcome = Literal["holds", "fails", "cannot-tell", "stated"]
@@ -75,7 +77,9 @@ def check_claims(ledger: Ledger, measured: Mapping[str, Measurement]) -> tuple[C
     A row of results is judged on an older snapshot as it was then.
     """
     claims = [_settle(claim, measured) for claim in ledger.claims]
-    refuse((claim.place, mistake) for claim in claims for mistake in _find_mistakes(claim, measured))
+    mistakes = [mistake.at(claim.place) for claim in claims for mistake in _find_mistakes(claim, measured)]
+    if mistakes:
+        raise LedgerError(*mistakes)
     return tuple(_mind_rounding(_judge(claim, measured)) for claim in claims)
 
 
@@ -120,21 +124,21 @@ def _add_window(name: str, window: str) -> str:
     return str(parts._replace(id=f"{parts.id}.{window}"))
 
 
-def _find_mistakes(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[str]:
+def _find_mistakes(claim: Claim, measured: Mapping[str, Measurement]) -> Iterator[Problem]:
     if claim.stated:
         return
     part_name, total_name = split_total(claim.measure)
     taken = find_measure(claim, measured)
     total = _find_total(claim, measured)
     if taken is None or (total_name in claim.shown_names and total is None):
-        yield explain_unknown(total_name if taken else part_name, measured)
+        yield Problem(Severity.ERROR, explain_unknown(total_name if taken else part_name, measured))
         return
     if claim.window and _add_window(part_name, claim.window) not in measured and not taken.measure.window:
-        yield f"{claim.id}: '{part_name}' has no time window. Remove 'window'"
+        yield Problem(Severity.ERROR, f"'{part_name}' has no time window. Remove 'window'", heading=claim.id)
     try:
         _check_expectation(claim, taken, measured)
     except ValueError as error:
-        yield f"{_name_for_owner(claim, taken)}: {error}"
+        yield Problem(Severity.ERROR, str(error), heading=_name_for_owner(claim, taken))
 
 
 def _name_for_owner(claim: Claim, taken: Measurement | None) -> str:

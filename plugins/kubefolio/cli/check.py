@@ -28,7 +28,7 @@ from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.config.overrides import FROM, PROMETHEUS
 from kubefolio.config.project import Project, load_project
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor, sum_up
+from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor
 from kubefolio.pipeline.rules import qualify_scan
 from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
@@ -78,11 +78,13 @@ def check_command(
     only_owner_reads = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
     reminds_of_names = strict or not is_git_hook  # a Git hook would repeat the reminder at each commit
     shows_weak_points = private or only_owner_reads
-    findings = list(
-        _check_inputs(site, strict=strict, reminds_of_names=reminds_of_names, shows_weak_points=shows_weak_points)
-    )
-    if not ctx.meta.get("form"):  # a report in a format of `-o` needs the file and line of each claim
-        findings = list(_fold_unverified(findings))
+    is_report = bool(ctx.meta.get("form"))  # a format of `-o` needs the file and line of each claim
+    findings = [
+        *_describe_sources(site),
+        *_check_front_matter(site.project),
+        *check_own_claims(site, is_private=shows_weak_points, folds_unverified=not is_report),
+        *_check_names(site, strict=strict, reminds_of_names=reminds_of_names),
+    ]
 
     in_trial_build = rehearse_build(site)
     in_last_build = [] if is_git_hook else list(_scan_built_site(site, site_dir))  # a commit doesn't include it
@@ -100,17 +102,8 @@ def _prints_to_terminal(ctx: click.Context) -> bool:
 # --- what needs no build
 
 
-def _check_inputs(
-    site: OwnSite, *, strict: bool, reminds_of_names: bool, shows_weak_points: bool
-) -> Iterator[ResultLine]:
-    """Yield the findings that need no build: about sources, front matter, claims and names.
-
-    `strict` makes names that still need a review an error. `shows_weak_points` allows private details of missed claims.
-    """
-    yield from _describe_sources(site)
-    yield from _check_front_matter(site.project)
-    yield from check_own_claims(site, is_private=shows_weak_points)
-
+def _check_names(site: OwnSite, *, strict: bool, reminds_of_names: bool) -> Iterator[ResultLine]:
+    """Yield the names that still need a review, which `strict` makes an error, and those typed without approval."""
     names = site.edition.names  # only a public site has names to review
     is_demo = site.edition.facts.example  # its names are invented
     if names and not is_demo and reminds_of_names:
@@ -151,28 +144,6 @@ def _check_front_matter(project: Project) -> Iterator[ResultLine]:
     for page, text in read_pages(project):
         for mistake in find_front_mistakes(text):
             yield ResultLine("warning", mistake.text, "Pages", page, mistake.line)
-
-
-def _fold_unverified(findings: Iterable[ResultLine]) -> Iterator[ResultLine]:
-    """Yield the findings in their order, but only one for all claims that are unverified for the same reason.
-
-    A cluster that's down would otherwise be reported again for each claim. The finding of an unverified claim has the
-    claim in its first line, and the reason below.
-    """
-    groups: dict[str | int, list[ResultLine]] = {}
-    for position, finding in enumerate(findings):
-        _, _, reason = finding.text.partition("\n")
-        if finding.level == "unverified" and reason:
-            groups.setdefault(reason, []).append(finding)
-        else:
-            groups[position] = [finding]  # no other finding has this key, so it stays as it is
-
-    for reason_or_position, group in groups.items():
-        if len(group) == 1:
-            yield group[0]
-        else:
-            claims = [finding.text.partition("\n")[0] for finding in group]
-            yield replace(group[0], text=f"{sum_up(claims)}\n{reason_or_position}")
 
 
 # --- the site that `kubefolio build` has left
@@ -259,7 +230,8 @@ def _add_build_findings(
 
     # If this run lacks some of the cluster's private names, the owner must hear that even without a site on disk.
     caveat = qualify_scan(site.edition)
-    if caveat and not any(caveat in finding.text for finding in in_last_build):
+    has_clean_scan = any(finding.level == "ok" for finding in in_last_build)  # whose line has the caveat
+    if caveat and not has_clean_scan:
         findings.append(ResultLine("warning", caveat, "Pages"))
     return findings
 

@@ -7,6 +7,7 @@ and a result is a row in a page's table of results.
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 
@@ -46,11 +47,14 @@ WORDS = {
 """The words for each operator that a claim can compare with."""
 
 
-def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[ResultLine]:
+def check_own_claims(
+    site: OwnSite, *, is_private: bool = False, folds_unverified: bool = False
+) -> Iterator[ResultLine]:
     """Check the owner's claims, targets and results against the site's measurements, and yield the findings.
 
     Misspelt names come first, then a count for each of the three, then the claims and results that need attention.
     `is_private` says that only the owner reads the output, so it may name the weak points behind a missed claim.
+    With `folds_unverified`, claims that lack their data for one reason, such as a cluster that's down, share a finding.
     """
     measurements = site.measured.measurements
     targets = claim_targets(site.build.profile, measurements, site.measured.catalogue, locate_targets(site.project))
@@ -65,8 +69,16 @@ def check_own_claims(site: OwnSite, *, is_private: bool = False) -> Iterator[Res
     yield from _count_met([verdict for verdict in verdicts if verdict.claim.is_result], "Results")
 
     obstacles = Obstacles(site, is_private=is_private)
+    unverified = [verdict for verdict in verdicts if _is_unverified(verdict, site)]
+    count_by_reason = Counter(verdict.reason for verdict in unverified)
     for verdict in verdicts:
-        yield from _describe_problems(verdict, site, obstacles)
+        yield from _describe_problems(verdict, obstacles)
+        if not _is_unverified(verdict, site):
+            continue
+        # The first claim with a reason takes the whole count, and leaves none for the others.
+        alike = count_by_reason.pop(verdict.reason, 0) if folds_unverified else 1
+        if alike:
+            yield _quote_claim(verdict, "unverified", f"Not verified: {verdict.reason}.", others=alike - 1)
 
 
 def _find_unknown_references(site: OwnSite, claim_ids: Collection[str]) -> Iterator[ResultLine]:
@@ -150,8 +162,8 @@ def _count_met(verdicts: Collection[ClaimResult], topic: str) -> Iterator[Result
     yield ResultLine(level, ", ".join(counts), topic)
 
 
-def _describe_problems(verdict: ClaimResult, site: OwnSite, obstacles: Obstacles) -> Iterator[ResultLine]:
-    """Yield a finding if a claim or result is ambiguous, is missed, or lacks data that this run should have had.
+def _describe_problems(verdict: ClaimResult, obstacles: Obstacles) -> Iterator[ResultLine]:
+    """Yield a finding if a claim or result is ambiguous, and one if it's missed.
 
     `obstacles` adds lines on what in the cluster keeps a missed claim from being met.
     """
@@ -163,15 +175,15 @@ def _describe_problems(verdict: ClaimResult, site: OwnSite, obstacles: Obstacles
         lines = [_format_expected_and_actual(verdict), *obstacles.explain(measurement.measure)]
         level: Level = "error" if verdict.stops else "warning"  # `stops` is false for a claim with `severity: warn`
         yield _quote_claim(verdict, level, "\n".join(lines))
-    elif verdict.outcome == "cannot-tell" and _lacks_expected_data(verdict, site):
-        yield _quote_claim(verdict, "unverified", f"Not verified: {verdict.reason}.")
 
 
-def _lacks_expected_data(verdict: ClaimResult, site: OwnSite) -> bool:
+def _is_unverified(verdict: ClaimResult, site: OwnSite) -> bool:
     """Return whether a claim has no verdict because this run lacks data that the site normally has.
 
     The claim might then be missed, so `check` mustn't exit with 0. A source that isn't configured doesn't count.
     """
+    if verdict.outcome != "cannot-tell":
+        return False
     measurement = verdict.taken
     assert measurement  # noqa: S101  # only stated claims have no measurement
     if measurement.value == NOT_LISTED:
@@ -196,8 +208,12 @@ def _format_expected_and_actual(verdict: ClaimResult) -> str:
     return f"{measurement.measure.title}: expected {expected}, found {measurement.text}."
 
 
-def _quote_claim(verdict: ClaimResult, level: Level, explanation: str) -> ResultLine:
-    """Return a finding that quotes a claim or target, points to its file and line, and has the explanation below."""
+def _quote_claim(verdict: ClaimResult, level: Level, explanation: str, others: int = 0) -> ResultLine:
+    """Return a finding that quotes a claim or target, points to its file and line, and has the explanation below.
+
+    `others` counts further claims with the same explanation.
+    """
     claim = verdict.claim
     topic = "Targets" if claim.is_target else "Claims"
-    return ResultLine(level, f'"{claim.says}"\n{explanation}', topic, claim.place.file, claim.place.line)
+    more = f" (and {others} more)" if others else ""
+    return ResultLine(level, f'"{claim.says}"{more}\n{explanation}', topic, claim.place.file, claim.place.line)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import re
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -15,6 +14,7 @@ from kubefolio.cli.terminal.output import ResultLine, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import find_asset
+from kubefolio.support.problems import Problem
 from kubefolio.support.spelling import suggest
 
 
@@ -29,12 +29,12 @@ def guide_command(page: str, port: int | None = None) -> None:
     guide = find_asset("assets/guide", "guide")
     path = _find_page(page, guide / "docs")
 
-    def on_log(level: int, text: str) -> None:
-        if match := re.fullmatch(r"Serving on (\S+?)/?", text):
+    def on_log(level: int, problem: Problem) -> None:
+        if problem.cause == "serving":
             spinner.close()
-            show_address(f"{match[1]}/{path}")
+            show_address(f"{problem.subject}/{path}")
         elif level >= logging.ERROR:
-            show([ResultLine("error", text)], err=True)
+            show([ResultLine("error", problem.text)], err=True)
 
     with hold_port(port) as listener, ExitStack() as spinner:
         host, held_port = listener.getsockname()

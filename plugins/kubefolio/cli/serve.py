@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import re
 import shlex
 import socket
 from collections.abc import Callable
@@ -18,12 +17,12 @@ from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
 from kubefolio.cli.terminal.output import ResultLine, show, working
 from kubefolio.cli.terminal.port import hold_port, port_option
 from kubefolio.cli.terminal.signals import stopping_once
-from kubefolio.collect.reading.without_waiting import BEING_READ, WAS_READ
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.overrides import override, read_overrides
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.support.errors import SettingsError
+from kubefolio.support.problems import Problem
 
 
 @click.command("serve")
@@ -81,20 +80,23 @@ def serve(
     is_open = False
     before_address: list[ResultLine] = []
 
-    def on_log(level: int, text: str) -> None:
+    def on_log(level: int, problem: Problem) -> None:
         nonlocal last_level, is_open
         has_stopped = last_level >= logging.ERROR
         last_level = level
-        if match := re.fullmatch(r"Serving on (\S+?)/?", text):
+        text = problem.text
+        if problem.cause == "serving":
             spinner.close()
             is_open = True
             show(before_address, err=True)
-            when_built(match[1])
-        elif text.endswith(BEING_READ) and not is_open:
+            when_built(problem.subject)
+        elif problem.cause == "metrics-pending" and not is_open:
             before_address.append(ResultLine("skipped", text))
-        elif text.endswith((BEING_READ, WAS_READ)):
-            show([ResultLine("ok" if text.endswith(WAS_READ) else "skipped", text)], err=True)
-        elif text == "Reloading browsers" and not has_stopped:
+        elif problem.cause == "metrics-pending":
+            show([ResultLine("skipped", text)], err=True)
+        elif problem.cause == "metrics-read":
+            show([ResultLine("ok", text)], err=True)
+        elif problem.cause == "reloaded" and not has_stopped:
             show([ResultLine("ok", "Updated")])
             when_updated()
         elif level >= logging.WARNING:

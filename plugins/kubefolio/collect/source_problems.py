@@ -14,7 +14,7 @@ from kubefolio.facts.problems import (
     failed_sources,
     is_failure,
     list_failed_queries,
-    sum_up_by_reason,
+    sum_up_by_cause,
     sum_up_problems,
 )
 from kubefolio.model.zones import has_only_git
@@ -39,7 +39,7 @@ def judge_sources(edition: Edition) -> Iterator[Problem]:
         failed_queries = list_failed_queries(facts)
         has_answered_query = len(failed_queries) < len(seen(facts.queries))
         if has_answered_query:  # Prometheus works, so the lines about its failed queries become advice
-            severity_by_failure |= dict.fromkeys(sum_up_by_reason(failed_queries), Severity.ADVICE)
+            severity_by_failure |= dict.fromkeys(sum_up_by_cause(failed_queries), Severity.ADVICE)
         if is_locked_out(facts):  # the API server answers, but lets us list nothing
             severity_by_failure[NOTHING_LISTED] = Severity.FAULT
         summary = _advise_without_cluster(cluster)

@@ -32,10 +32,26 @@ class SourceError(KubefolioError):
     The message is for the terminal or the log: it may name hosts, files and contexts. `reason` is shown on the site.
     """
 
+    source = ""
+    """The source's name, which its text begins with. It's empty in the error of a command that lacks its data."""
+
     def __init__(self, detail: Problem | str, reason: str, kind: SourceFailure = "failed") -> None:
-        super().__init__(detail)
+        self.problem = Problem(Severity.ERROR, detail, source=self.source) if isinstance(detail, str) else detail
+        super().__init__(self.problem)
         self.reason = reason
         self.kind = kind
+
+
+class KubernetesError(SourceError):
+    """The kubeconfig or a dump can't be used."""
+
+    source = "kubernetes"
+
+
+class GitopsError(SourceError):
+    """The GitOps repository can't be fetched or read."""
+
+    source = "gitops"
 
 
 class SnapshotError(KubefolioError):

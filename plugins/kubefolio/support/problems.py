@@ -11,7 +11,9 @@ from kubefolio.support.frozen import frozen
 
 SourceFailure = Literal["failed", "unreachable", "unknown-context", "unknown-ref", "chart", "tunnel"]
 """What's wrong with a source. After `chart` and `tunnel`, the rest of it is still read."""
-Cause = Literal["", "takeover", "unknown-name", "unchecked-claim", "ambiguous-macro"] | SourceFailure
+PreviewNews = Literal["serving", "reloaded", "metrics-pending", "metrics-read"]
+"""What a preview notes as it goes on. The subject of `serving` is its URL."""
+Cause = Literal["", "takeover", "unknown-name", "unchecked-claim", "ambiguous-macro"] | SourceFailure | PreviewNews
 
 
 class Severity(IntEnum):
@@ -53,6 +55,8 @@ class Problem:
     file: str = ""
     line: int = 0
     """Starts at 1; 0 if it isn't known."""
+    heading: str = ""
+    """Comes before the message, such as a claim's name or the chart that Helm couldn't pull."""
     remedy: str = ""
     """What to do, if that is dropped when many problems with one cause are summed up."""
     cluster: str = ""
@@ -74,8 +78,9 @@ class Problem:
 
     @property
     def sentences(self) -> str:
-        """Return the message with the remedy."""
-        return f"{self.message}. {self.remedy}" if self.remedy else self.message
+        """Return the message with its heading and its remedy."""
+        message = f"{self.heading}: {self.message}" if self.heading else self.message
+        return f"{message}. {self.remedy}" if self.remedy else message
 
     @property
     def text(self) -> str:
@@ -91,6 +96,8 @@ class Problem:
 
 ReportProblems = Callable[[Iterable[Problem]], None]
 """Called with the problems that a step finds. A build's raises a PublishError if one of them stops it."""
+OnLog = Callable[[int, Problem], None]
+"""Called for each line in an engine's log, with its level in `logging`."""
 
 
 def ignore(_told: object) -> None:

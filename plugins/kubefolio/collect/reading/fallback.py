@@ -17,7 +17,7 @@ from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
-from kubefolio.facts.problems import is_failure, sum_up_by_reason
+from kubefolio.facts.problems import describe_failed_query, is_failure, sum_up_by_cause
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources.gitops.files import git
@@ -118,11 +118,11 @@ def _fall_back_on_answers(
     for result in seen(live):
         has_own_uptime = result.uptime and result.uptime.spans  # a failed query can still have the recorded days
         if is_failure(result.series) and result.id in known and not has_own_uptime:
-            failures.append(f"prometheus: query {result.id}: {result.series.missing}")
+            failures.append(describe_failed_query(result.id, result.series.missing))
             answers.append(msgspec.structs.replace(known[result.id], from_snapshot=True, detail=result.detail))
         else:
             answers.append(result)
-    for failure in sum_up_by_reason(failures):
+    for failure in sum_up_by_cause(failures):
         report([Problem(Severity.ADVICE, failure)])
     if adds_traffic and TRAFFIC in known:
         answers.append(msgspec.structs.replace(known[TRAFFIC], from_snapshot=True))

@@ -27,9 +27,6 @@ from kubefolio.sources.prometheus.proxy import uses_proxy
 from kubefolio.support.frozen import frozen
 from kubefolio.support.problems import Problem, ReportProblems, Severity
 
-BEING_READ = "Prometheus is still being read. The pages get its metrics when it's done"
-WAS_READ = "Prometheus has been read"
-
 
 @frozen
 class MetricsSource:
@@ -124,6 +121,7 @@ def complete_snapshot(
 def _remark_on_metrics(late: LateMetrics, name: str, facts: FactSet, report: ReportProblems) -> None:
     """Say that Prometheus is being read, or that it's done. The rules warn of a failure."""
     if facts.queries.origin.is_pending:
-        report([Problem(Severity.NOTE, BEING_READ)])
+        message = "Prometheus is still being read. The pages get its metrics when it's done"
+        report([Problem(Severity.NOTE, message, cause="metrics-pending")])
     elif late.is_new(name) and not all(is_failure(result.series) for result in seen(facts.queries)):
-        report([Problem(Severity.NOTE, WAS_READ)])
+        report([Problem(Severity.NOTE, "Prometheus has been read", cause="metrics-read")])

@@ -23,7 +23,7 @@ from kubefolio.engines.zensical.workspace import name_docs
 from kubefolio.engines.zensical.writing import dump_yaml
 from kubefolio.pipeline.rules import fold_alike
 from kubefolio.rendering.markdown_extension import Prose
-from kubefolio.support.problems import Problem
+from kubefolio.support.problems import OnLog, Problem, Severity
 from kubefolio.support.progress import Wait, report_progress
 
 _ROUTINE = re.compile(r"Serving |Build started|\w+ issues? found|Warning: |[\s\d]*(?:[╭│─]|$)")
@@ -37,7 +37,7 @@ _IDLE_CPU_S = 0.02
 class MistakeLog(logging.Handler):
     """Passes on the mistakes that come to light while pages are rendered, in the words of a build."""
 
-    def __init__(self, project: Project, docs: Path, printed: IO[str], on_log: Callable[[int, str], None]) -> None:
+    def __init__(self, project: Project, docs: Path, printed: IO[str], on_log: OnLog) -> None:
         """Take the owner's site, the workspace's pages, Zensical's output, and a function for each mistake."""
         super().__init__(logging.WARNING)
         self._docs = docs
@@ -48,15 +48,15 @@ class MistakeLog(logging.Handler):
         self._prose: Prose | None = None
         self._told: set[str] = set()
         self._warnings: list[Problem] = []
-        self._waiting: list[tuple[int, str]] = []
+        self._waiting: list[tuple[int, Problem]] = []
 
     def emit(self, record: logging.LogRecord) -> None:
         """Keep a line of Zensical's log for `tell`, which runs in the thread of the command."""
         text = record.getMessage()
         if macro := MACRO.match(text):
-            self._waiting.append((logging.ERROR, describe_macro_mistake(self._project, macro[1], macro[2]).text))
+            self._waiting.append((logging.ERROR, describe_macro_mistake(self._project, macro[1], macro[2])))
         else:
-            self._waiting.append((record.levelno, text))
+            self._waiting.append((record.levelno, Problem(Severity.FAULT, text)))
 
     def tell(self, prose: Prose, *, with_anchors: bool = True) -> None:
         """Pass on what's new, each mistake once for each time that the pages are written."""
@@ -64,16 +64,16 @@ class MistakeLog(logging.Handler):
             self._prose = prose
             self._told = set()
         mistakes = [self._waiting.pop(0) for _ in range(len(self._waiting))]
-        mistakes += ((logging.WARNING, text) for text in self._read_printed(with_anchors=with_anchors))
+        mistakes += ((logging.WARNING, problem) for problem in self._read_printed(with_anchors=with_anchors))
         is_settled = self._warnings == prose.warnings  # else a count would be told again as it grows
         self._warnings = list(prose.warnings)
-        mistakes += ((logging.ERROR, error.text) for error in _select_placed(prose.errors))
+        mistakes += ((logging.ERROR, error) for error in _select_placed(prose.errors))
         if is_settled:
-            mistakes += ((logging.WARNING, warning.text) for warning in fold_alike(_select_placed(self._warnings)))
-        for level, text in mistakes:
-            if text not in self._told:
-                self._told.add(text)
-                self._on_log(level, text)
+            mistakes += ((logging.WARNING, warning) for warning in fold_alike(_select_placed(self._warnings)))
+        for level, mistake in mistakes:
+            if mistake.text not in self._told:
+                self._told.add(mistake.text)
+                self._on_log(level, mistake)
 
     def finish_without_metrics(self, prose: Prose) -> None:
         """Wait for the pages that lack their metrics, and pass on their mistakes, apart from the anchors."""
@@ -81,7 +81,7 @@ class MistakeLog(logging.Handler):
         self._unread += self._printed.read()
         self.tell(prose, with_anchors=False)
 
-    def _read_printed(self, *, with_anchors: bool) -> Iterator[str]:
+    def _read_printed(self, *, with_anchors: bool) -> Iterator[Problem]:
         """Yield the broken links and whatever else Zensical has objected to, once it has stopped printing."""
         if more := self._printed.read():
             self._unread += more
@@ -94,9 +94,9 @@ class MistakeLog(logging.Handler):
         self._unread = ""
         newest_report = reports[-1] if reports else ""  # each has all broken links, so earlier ones are out of date
         with suppress(OSError, IndexError):  # the page has changed again
-            for link in list_broken_links(newest_report, self._docs, with_anchors=with_anchors):
-                yield link.text
-        yield from filterfalse(_ROUTINE.match, printed.splitlines())
+            yield from list_broken_links(newest_report, self._docs, with_anchors=with_anchors)
+        for line in filterfalse(_ROUTINE.match, printed.splitlines()):
+            yield Problem(Severity.FAULT, line)
 
 
 def _select_placed(problems: Iterable[Problem]) -> list[Problem]:
@@ -105,7 +105,7 @@ def _select_placed(problems: Iterable[Problem]) -> list[Problem]:
 
 
 @contextmanager
-def log_mistakes(project: Project, docs: Path, on_log: Callable[[int, str], None]) -> Iterator[MistakeLog]:
+def log_mistakes(project: Project, docs: Path, on_log: OnLog) -> Iterator[MistakeLog]:
     """Yield a log in place of Zensical's output, which says "No issues found" of a page that we wouldn't build."""
     with ExitStack() as stack:
         for descriptor, redirect in ((1, redirect_stdout), (2, redirect_stderr)):  # ours still go to the terminal

@@ -8,7 +8,7 @@ import re
 import shutil
 import socket
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import closing, suppress
 from pathlib import Path
 from threading import Thread
@@ -36,10 +36,8 @@ from kubefolio.engines.zensical.workspace import name_docs, new_workspace
 from kubefolio.pipeline.build import Build
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.support.errors import KubefolioError, PublishError
-from kubefolio.support.problems import Problem, Severity
+from kubefolio.support.problems import OnLog, Problem, Severity
 
-OnLog = Callable[[int, str], None]
-"""Called with level and text of each log line."""
 _POLL_S = 0.5
 
 
@@ -73,7 +71,7 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
 
     def log_problem(problem: Problem) -> None:
         if problem not in known:
-            on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem.text)
+            on_log(logging.INFO if problem.severity is Severity.NOTE else logging.WARNING, problem)
 
     build = Build(Policy(is_serving=True, polls_metrics=True))
     build.log.on_problem = log_problem
@@ -96,12 +94,12 @@ def serve_site(file: Path, address: str, on_log: OnLog, listener: socket.socket 
             server.start()
             wait_for_home_page(workspace)
             if server.is_alive():
-                on_log(logging.INFO, f"Serving on http://{address}/")
+                on_log(logging.INFO, Problem(Severity.NOTE, "Serving", cause="serving", subject=f"http://{address}"))
             while server.is_alive():
                 time.sleep(_POLL_S)
                 mistakes.tell(shown.build.prose, with_anchors=not shown.build.edition.has_pending_metrics)
                 if macros.have_changed():
-                    on_log(logging.WARNING, "Zensical keeps the macros' old files. To update them, serve again")
+                    _advise_serving_again("the macros' old files", on_log)
                 before = times
                 times = _read_times(file.parent, shown.docs)
                 has_metrics = build.kept.poll_metrics()
@@ -141,12 +139,16 @@ def _write_again(file: Path, workspace: Path, shown: Language, on_log: OnLog, *,
         language.write(workspace, stamp=choose_stamp(shown, language))
         build.check_pages()
     except KubefolioError as error:
-        on_log(logging.ERROR, str(error))
+        on_log(logging.ERROR, Problem(Severity.ERROR, str(error)))
         return shown
     if describe_configuration(language) != describe_configuration(shown):
-        on_log(logging.WARNING, "Zensical keeps its old menu, header, footer and plugins. To update them, serve again")
-    on_log(logging.INFO, "Reloading browsers")  # as MkDocs says
+        _advise_serving_again("its old menu, header, footer and plugins", on_log)
+    on_log(logging.INFO, Problem(Severity.NOTE, "Reloading browsers", cause="reloaded"))
     return language
+
+
+def _advise_serving_again(outdated: str, on_log: OnLog) -> None:
+    on_log(logging.WARNING, Problem(Severity.ADVICE, f"Zensical keeps {outdated}. To update them, serve again"))
 
 
 def _read_times(folder: Path, docs: Path) -> dict[Path, float]:

@@ -61,7 +61,7 @@ from kubefolio.sources.gitops.follow import environments, flux
 from kubefolio.sources.gitops.follow.delivery import DeliveryNode, DeliveryTree, without_archives
 from kubefolio.sources.gitops.follow.environments import Start
 from kubefolio.sources.gitops.follow.roots import Roots, find_retired, named_paths
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import GitopsError
 from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 
 if TYPE_CHECKING:
@@ -103,7 +103,7 @@ def read(
     named: Sequence[str] = (),
     report_of_named: ReportProblems = ignore,
 ) -> GitopsFacts:
-    """Read a repository, or raise SourceError.
+    """Read a repository, or raise GitopsError.
 
     `cache_dir` keeps fetched objects, parsed files, charts and what the log said between runs.
     `report` gets what Helm says when it fails.
@@ -162,7 +162,7 @@ def read(
             try:
                 history = read_history(opened.store, commit, facts.declared, logs)
                 versions = environments.dated(versions, repo, opened.store, commit, logs)
-            except SourceError as error:
+            except GitopsError as error:
                 repo.problem("", 0, "not-read", f"the commit log can't be read: {error.reason}")
         return msgspec.structs.replace(
             facts,
@@ -267,7 +267,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     delivery.learn(written, roots.patch_files)
     starts = roots.entry(settings.path) if settings.path is not None else roots.find()
     if starts is None:
-        raise SourceError(f"gitops: the repository has no folder {settings.path}. Correct 'path'", NOT_THERE)
+        raise GitopsError(f"the repository has no folder {settings.path}. Correct 'path'", NOT_THERE)
     walks, nodes = _follow_roots(delivery, starts)
     by_hand = _find_paths(repo, settings.applied_by_hand or ())
     if further := by_hand and roots.find_applied(by_hand, nodes):
@@ -465,11 +465,11 @@ def _choose_stage(walk: Walk, settings: GitopsSettings) -> _Choice:
 
 
 def _list_compared(existing: Collection[str], chosen: str, settings: GitopsSettings) -> tuple[str, ...]:
-    """Return the environments whose versions are compared; raise SourceError if an option names an unknown one."""
+    """Return the environments whose versions are compared; raise GitopsError if an option names an unknown one."""
     for name in (*settings.environments, chosen):
         if name and not environments.list_meant(name, existing):
             known = f"It has {', '.join(existing)}" if existing else "It has only one"
-            raise SourceError(f"gitops: unknown environment {name!r}. {known}", NOT_THERE)
+            raise GitopsError(f"unknown environment {name!r}. {known}", NOT_THERE)
     asked_for = tuple(chain.from_iterable(environments.list_meant(name, existing) for name in settings.environments))
     return asked_for or tuple(existing)
 

@@ -25,7 +25,7 @@ from kubefolio.sources.kubernetes.kubeconfig import (
 )
 from kubefolio.sources.kubernetes.proxy import set_proxy
 from kubefolio.sources.options import Count, RequestSettings, Seconds, Text
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 
 TOKEN_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/token")
 UNUSABLE = "the kubeconfig can't be used"
@@ -71,9 +71,9 @@ class KubernetesSettings(RequestSettings, frozen=True, forbid_unknown_fields=Tru
 
 
 def connect(settings: KubernetesSettings) -> ServerConnection:
-    """Return a connection, without sending anything yet; a kubeconfig that can't be used raises SourceError."""
+    """Return a connection, without sending anything yet; a kubeconfig that can't be used raises KubernetesError."""
     if settings.dump:
-        raise SourceError("kubernetes: this needs a cluster, but the source is a dump. Remove 'dump'", UNUSABLE)
+        raise KubernetesError("this needs a cluster, but the source is a dump. Remove 'dump'", UNUSABLE)
     from kubernetes import client, config  # noqa: PLC0415  # 0.3 s and 20 MB: only when a cluster is read
 
     configuration = client.Configuration()
@@ -89,14 +89,14 @@ def connect(settings: KubernetesSettings) -> ServerConnection:
         set_proxy(configuration, context.cluster.get("proxy-url", ""))
         api = client.ApiClient(configuration)
     except KubeconfigError as error:
-        raise SourceError(f"kubernetes: {error}", UNUSABLE, error.kind) from error
+        raise KubernetesError(str(error), UNUSABLE, error.kind) from error
     except config.ConfigException as error:
-        raise SourceError(f"kubernetes: {str(error).rstrip('.')}. To see it: kubectl config view", UNUSABLE) from error
+        raise KubernetesError(f"{str(error).rstrip('.')}. To see it: kubectl config view", UNUSABLE) from error
     except MALFORMED as error:
         form = f"the kubeconfig is damaged ({type(error).__name__})"
-        raise SourceError(f"kubernetes: {form}. To see it: kubectl config view", UNUSABLE) from error
+        raise KubernetesError(f"{form}. To see it: kubectl config view", UNUSABLE) from error
     if not configuration.host.startswith(("https://", "http://")):
-        raise SourceError("kubernetes: the server in the kubeconfig must begin with https://", UNUSABLE)
+        raise KubernetesError("the server in the kubeconfig must begin with https://", UNUSABLE)
     if not configuration.verify_ssl:  # the kubeconfig says so
         urllib3.disable_warnings(urllib3.exceptions.InsecureRequestWarning)
     headers = {"Accept": "application/json", "User-Agent": "kubefolio", **_authorization(configuration)}
@@ -132,7 +132,7 @@ def _load_context(config: Any, configuration: Any, context: Context, settings: K
 
 
 def _log_in(context: Context, settings: KubernetesSettings) -> dict[str, str]:
-    """Return the credentials of a context's exec plugin, or raise SourceError."""
+    """Return the credentials of a context's exec plugin, or raise KubernetesError."""
     plugin = context.user["exec"]
     reason = ""
     try:
@@ -144,7 +144,7 @@ def _log_in(context: Context, settings: KubernetesSettings) -> dict[str, str]:
         hint = " ".join((plugin.get("installHint") or "").split())
         reason = f", because it can't be started. {hint}".rstrip(". ")
     step = f"To see why: {format_kubectl(settings)} get nodes"
-    raise SourceError(f"kubernetes: the kubeconfig's exec plugin gave no credentials{reason}. {step}", UNUSABLE)
+    raise KubernetesError(f"the kubeconfig's exec plugin gave no credentials{reason}. {step}", UNUSABLE)
 
 
 def format_kubectl(settings: KubernetesSettings) -> str:
@@ -169,7 +169,7 @@ def _impersonation(user: Mapping[str, Any]) -> HTTPHeaderDict:
         if value:
             headers.add(f"Impersonate-{name}", value.encode().decode("latin-1"))  # UTF-8, as kubectl sends it
     if headers and "Impersonate-User" not in headers:
-        raise SourceError("kubernetes: the kubeconfig impersonates groups, but no user. Add 'as'", UNUSABLE)
+        raise KubernetesError("the kubeconfig impersonates groups, but no user. Add 'as'", UNUSABLE)
     return headers
 
 
@@ -190,5 +190,5 @@ def _authorization(configuration: Any) -> dict[str, str]:  # noqa: ANN401
     settings = configuration.auth_settings().get("BearerToken")
     value: str = (settings and settings["value"]) or ""
     if not (value.isascii() and value.isprintable()):
-        raise SourceError("kubernetes: the token in the kubeconfig isn't valid. Log in again", UNUSABLE)
+        raise KubernetesError("the token in the kubeconfig isn't valid. Log in again", UNUSABLE)
     return {"Authorization": value} if value and configuration.host.startswith("https://") else {}

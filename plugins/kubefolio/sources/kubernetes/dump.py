@@ -30,7 +30,7 @@ from kubefolio.sources.kubernetes.dump_limits import UNREADABLE, Allowance
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS, KindIndex, is_of_one_namespace
 from kubefolio.sources.kubernetes.lists import describe_partial
 from kubefolio.sources.kubernetes.objects import ListedObjects
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 from kubefolio.support.language import Message, mark
 from kubefolio.support.problems import ReportProblems, ignore
 
@@ -52,7 +52,7 @@ def read_dump(
     With the entries of the option `kinds` as `named`, the result also has the field `named_kinds`.
 
     Raises:
-        SourceError: nothing can be read, or the dump exceeds a limit.
+        KubernetesError: nothing can be read, or the dump exceeds a limit.
     """
     of_named = None
     if named:
@@ -68,7 +68,7 @@ def read_dump(
     if not any(part.objects for part in parts):
         wanted = ",".join(("nodes,all,ingresses,pvc", *list_full_names(named)))
         step = f"Save some: kubectl get {wanted} -A -o yaml"
-        empty = SourceError(f"kubernetes: {path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
+        empty = KubernetesError(f"{path.name} has no objects that kubefolio reads. {step}", UNREADABLE)
         raise next(iter(contents.errors.values()), empty)
     dump = _Dump(contents, parts)
     costly = {part.path for part in parts if part.is_damaged}

@@ -20,7 +20,7 @@ from kubefolio.sources.kubernetes.dump_names import BUNDLE_CUSTOM_OBJECTS, BUNDL
 from kubefolio.sources.kubernetes.dump_text import MAX_OBJECT_BYTES, Batch, decode_item, list_batches, refuse
 from kubefolio.sources.kubernetes.objects import parse_objects
 from kubefolio.support.bounded_yaml import MAX_VALUES
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 from kubefolio.support.go_yaml import Plain
 
 _WAITING_BYTES = 1_000_000
@@ -119,7 +119,7 @@ class Contents:
     has_custom_objects: bool = False
     """Whether a support bundle has listed every custom kind, except those in `refused`."""
     refused: set[Kind | None] = field(default_factory=set)
-    errors: dict[PurePosixPath, SourceError] = field(default_factory=dict)
+    errors: dict[PurePosixPath, KubernetesError] = field(default_factory=dict)
     last_seen: datetime | None = None
     version: ServerVersion | None = None
     _waiting: defaultdict[Kind, list[_Unparsed]] = field(default_factory=lambda: defaultdict(list))
@@ -137,8 +137,9 @@ class Contents:
                 self._add_batch(file.path, batch, parts)
         except DumpTooLargeError:
             raise
-        except SourceError as error:
-            self.errors[file.path] = SourceError(str(error), error.reason)  # without the frames, which hold the text
+        except KubernetesError as error:
+            # A new error lacks the frames, which hold the text.
+            self.errors[file.path] = KubernetesError(error.problem, error.reason)
             for kind in (*parts, *self.index.of_damaged(file.path, text)):
                 parts[kind] = Part(file.path, is_list=True, is_damaged=True)
             if self.named:

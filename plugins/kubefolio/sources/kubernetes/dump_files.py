@@ -16,7 +16,7 @@ from typing import IO, NamedTuple, Self
 from kubefolio.sources.kubernetes.dump_limits import Allowance, DumpTooLargeError
 from kubefolio.sources.kubernetes.dump_names import BUNDLE_OBJECTS
 from kubefolio.sources.kubernetes.dump_text import NOT_UTF8, decode_item, list_batches, read_text, refuse
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 from kubefolio.support.go_yaml import Plain, decode
 
 SUFFIXES = (".yaml", ".yml", ".json")
@@ -92,7 +92,7 @@ def _try_reading(file: Path, allowance: Allowance) -> list[_Sample]:
         return [_Sample(body.get("kind") == "Node", _is_live(body)) for body in read_objects(file, allowance)]
     except DumpTooLargeError:
         return [_Sample(is_node=False, is_live=bool(_VALUE_FROM_SERVER.search(_read_beginning(file))))]
-    except SourceError:
+    except KubernetesError:
         return []
 
 
@@ -142,7 +142,7 @@ def list_files(path: Path) -> Iterator[Path]:
 
 
 def read_objects(file: Path, allowance: Allowance | None = None) -> Iterator[dict[str, Plain]]:
-    """Yield a file's documents, and in place of a list its items. A SourceError never quotes the file."""
+    """Yield a file's documents, and in place of a list its items. A KubernetesError never quotes the file."""
     allowance = allowance or Allowance()
     text = DumpFile(PurePosixPath(file.name), partial(FileIO, file)).read(allowance)
     for batch in list_batches(file.name, text, allowance):
@@ -157,7 +157,7 @@ class DumpFile(NamedTuple):
     open: Callable[[], IO[bytes] | None]
 
     def read(self, allowance: Allowance) -> bytearray:
-        """Return its text, or raise SourceError."""
+        """Return its text, or raise KubernetesError."""
         try:
             with self.open() or BytesIO() as stream:
                 return read_text(stream, allowance)

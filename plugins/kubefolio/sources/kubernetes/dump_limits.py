@@ -21,7 +21,7 @@ from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.problems import UNREADABLE_DUMP
 from kubefolio.privacy.columns import LONGEST_PRIVATE, list_columns
 from kubefolio.sources.kubernetes.objects import Mended
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 
 UNREADABLE = UNREADABLE_DUMP
 MAX_FILE_BYTES = 500_000_000
@@ -58,7 +58,7 @@ _ADDRESS_MARKS = (Mark.IMAGE, Mark.HOST, Mark.URL)
 _WORD = re.compile(r"[^\W_]+")
 
 
-class DumpTooLargeError(SourceError):
+class DumpTooLargeError(KubernetesError):
     """A dump exceeds a limit, so none of it is used."""
 
 
@@ -80,13 +80,13 @@ class Allowance:
         if unit in _LIMITS and self._used[unit] > _LIMITS[unit]:
             step = "Save it as JSON without logs, events and ReplicaSets, or read the cluster itself"
             problem = f"the dump has more than {_LIMITS[unit]:,} {unit}, a limit that no option raises"
-            raise DumpTooLargeError(f"kubernetes: {problem}. {step}", problem)
+            raise DumpTooLargeError(f"{problem}. {step}", problem)
         if self._work > self._max_work:
             cause = max(_WORK, key=lambda name: self._used[name] * _WORK[name])
             problem = f"the dump takes more than {self._max_work:,} units of work"
             option = "sources.kubernetes.max_work"
             step = f"Raise {option} (for try: --max-work), save fewer namespaces, or read the cluster itself"
-            detail = f"kubernetes: {problem}, mostly for its {cause}. {step}"
+            detail = f"{problem}, mostly for its {cause}. {step}"
             raise DumpTooLargeError(detail, f"{problem} ({option})")
 
     def spend_on_object(self, field: str, text: bytes) -> None:

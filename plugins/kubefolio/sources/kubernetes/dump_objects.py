@@ -9,7 +9,7 @@ from kubefolio.facts.values import mapping, string
 from kubefolio.sources.kubernetes.dump_files import DumpFile, open_dump
 from kubefolio.sources.kubernetes.dump_limits import Allowance
 from kubefolio.sources.kubernetes.dump_text import decode_item, list_batches
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 
 _MARKS_OF_APPLYING = (
     "kubectl.kubernetes.io/last-applied-configuration",
@@ -49,7 +49,7 @@ def find_dumped(path: Path, group: str, kind: str, namespace: str, name: str) ->
 
 
 def _list_objects(file: DumpFile, allowance: Allowance) -> Iterator[dict[str, Any]]:
-    with suppress(SourceError):  # reading the facts has warned of a damaged file
+    with suppress(KubernetesError):  # reading the facts has warned of a damaged file
         for batch in list_batches(str(file.path), file.read(allowance), allowance):
             for item in batch.items:
                 yield {"apiVersion": batch.api_version, "kind": batch.kind} | decode_item(str(file.path), item)

@@ -12,7 +12,7 @@ from kubefolio.integrations import KINDS
 from kubefolio.sources.http import FetchError
 from kubefolio.sources.kubernetes.client import KubernetesSettings, connect
 from kubefolio.sources.kubernetes.lists import Lister
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import KubernetesError
 from kubefolio.support.threads import Pool
 
 _TOO_LATE = "no answer in time"
@@ -42,7 +42,7 @@ def _ask_version(cluster: KubernetesSettings, deadline: float) -> str:
     login_s = min(cluster.exec_timeout_s, deadline - time.monotonic())
     try:
         connect(structs.replace(cluster, exec_timeout_s=login_s)).get("/version", deadline)
-    except (SourceError, FetchError) as error:
+    except (KubernetesError, FetchError) as error:
         return error.reason if time.monotonic() < deadline else _TOO_LATE
     return ""
 
@@ -52,6 +52,6 @@ def identify_cluster(cluster: KubernetesSettings) -> str:
     kind = next(kind for kind in KINDS if kind.field == "namespaces")
     try:
         namespaces = Lister(connect(cluster), frozenset(kind.versions), cluster).read(kind)
-    except SourceError:
+    except KubernetesError:
         return ""
     return cluster_of(FactSet(namespaces=namespaces))

@@ -25,7 +25,7 @@ from kubefolio.sources.gitops.files.budget import MAX_FILE_BYTES
 from kubefolio.sources.gitops.files.git import NOT_READ
 from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import GitopsError
 
 LINK = "120000"
 SUBMODULE = "160000"
@@ -103,8 +103,8 @@ def commit_tree(repository: Path, commit: str, blobs: git.Blobs) -> Tree:
     listing = git.run(repository, ["ls-tree", "-r", "-z", "--full-tree", commit])
     by_mode: dict[str, dict[str, str]] = {"": {}, LINK: {}, SUBMODULE: {}}
     if listing.count(b"\0") > MAX_ENTRIES:
-        detail = f"gitops: the commit has more than {MAX_ENTRIES} files. Choose a smaller repository"
-        raise SourceError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
+        detail = f"the commit has more than {MAX_ENTRIES} files. Choose a smaller repository"
+        raise GitopsError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
     for entry in filter(None, listing.split(b"\0")):
         head, _, name = entry.partition(b"\t")
         mode, _, blob = head.decode().split()
@@ -130,7 +130,7 @@ def folder_tree(root: Path, names: Iterable[str] | None) -> Tree:
                 size = os.fstat(file.fileno()).st_size
                 return file.read(min(size, MAX_FILE_BYTES + 1))
         except OSError as error:
-            raise SourceError(f"gitops: can't read {path} ({error.strerror})", NOT_READ) from None
+            raise GitopsError(f"can't read {path} ({error.strerror})", NOT_READ) from None
 
     files: dict[str, str] = {}
     links: dict[str, str] = {}
@@ -143,8 +143,8 @@ def folder_tree(root: Path, names: Iterable[str] | None) -> Tree:
         elif os.path.isfile(place):  # noqa: PTH113 - speed
             files[path] = ""
         if len(files) > MAX_ENTRIES:
-            detail = f"gitops: the folder has more than {MAX_ENTRIES} files. Choose a smaller one"
-            raise SourceError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
+            detail = f"the folder has more than {MAX_ENTRIES} files. Choose a smaller one"
+            raise GitopsError(detail, f"{NOT_READ}: it has more than {MAX_ENTRIES} files")
     return Tree(files, links, read)
 
 
@@ -169,13 +169,13 @@ class Checkout(NamedTuple):
 
 @contextmanager
 def opened(settings: GitopsSettings, cache_dir: Path | None) -> Iterator[Checkout]:
-    """Open the repository in the settings, or raise SourceError."""
+    """Open the repository in the settings, or raise GitopsError."""
     with ExitStack() as stack:
         local = Path(settings.url).expanduser()
         if not is_git_url(settings.url):
             if not local.is_dir():
-                detail = f"gitops: there's no folder {local.name}. Write a Git URL or the path of a folder"
-                raise SourceError(detail, f"{NOT_READ}: there is none")
+                detail = f"there's no folder {local.name}. Write a Git URL or the path of a folder"
+                raise GitopsError(detail, f"{NOT_READ}: there is none")
             yield open_local(settings, local, stack)
             return
         if cache_dir is None:
@@ -225,8 +225,8 @@ def open_local(settings: GitopsSettings, folder: Path, stack: ExitStack) -> Chec
     bare = not (folder / ".git").exists() and (folder / "HEAD").is_file() and (folder / "objects").is_dir()
     if not bare and not (folder / ".git").exists():
         if settings.ref is not None:
-            detail = f"gitops: the folder {folder.resolve().name} isn't a Git repository. Remove 'ref'"
-            raise SourceError(detail, f"{NOT_READ}: it has no Git history")
+            detail = f"the folder {folder.resolve().name} isn't a Git repository. Remove 'ref'"
+            raise GitopsError(detail, f"{NOT_READ}: it has no Git history")
         return Checkout(folder_tree(folder, None), described(settings, "", None), None, ())
     own = origin(folder)
     if settings.ref is None and not bare:
@@ -237,10 +237,10 @@ def open_local(settings: GitopsSettings, folder: Path, stack: ExitStack) -> Chec
 def resolve(folder: Path, ref: str) -> str:
     for name in (ref, f"refs/remotes/origin/{ref}"):
         arguments = ["rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}"]
-        with suppress(SourceError):
+        with suppress(GitopsError):
             return git.run(folder, arguments).decode().strip()
-    detail = f"gitops: {folder.resolve().name} has no branch, tag or commit {ref!r}"
-    raise SourceError(detail, f"{NOT_READ}: it has no such branch, tag or commit", "unknown-ref")
+    detail = f"{folder.resolve().name} has no branch, tag or commit {ref!r}"
+    raise GitopsError(detail, f"{NOT_READ}: it has no such branch, tag or commit", "unknown-ref")
 
 
 def open_files(settings: GitopsSettings, folder: Path, own: tuple[str, ...]) -> Checkout:
@@ -249,7 +249,7 @@ def open_files(settings: GitopsSettings, folder: Path, own: tuple[str, ...]) -> 
     names = sorted({name.decode(errors="replace") for name in listing.split(b"\0") if name})
     commit = ""
     store = None
-    with suppress(SourceError):
+    with suppress(GitopsError):
         commit = resolve(folder, "HEAD")
         store = folder
     tree = folder_tree(folder, names)
@@ -276,7 +276,7 @@ def described(settings: GitopsSettings, commit: str, store: Path | None) -> Repo
 def origin(folder: Path) -> tuple[str, ...]:
     try:
         printed = git.run(folder, ["config", "--local", "--get-regexp", r"^remote\..*\.url$"])
-    except SourceError:
+    except GitopsError:
         return ()
     return tuple(line.split(maxsplit=1)[1] for line in printed.decode(errors="replace").splitlines() if " " in line)
 

@@ -54,7 +54,7 @@ class LogCache(NamedTuple):
     def recall(
         self, read: Callable[[LogStart, *_Arguments], _Result], store: Path, revision: str, *arguments: *_Arguments
     ) -> _Result:
-        """Return what a function makes of the log up to a revision, or raise SourceError.
+        """Return what a function makes of the log up to a revision, or raise GitopsError.
 
         The function may depend on nothing but that log and its arguments.
         """

@@ -14,7 +14,7 @@ import re
 import shutil
 import tempfile
 import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -184,21 +184,25 @@ class RemoteCharts:
             self._report([describe_failure("gitops", "chart", f"pull_charts: {NOT_INSTALLED}")])
             return False
         archives = dict.fromkeys(archive for request in wanted for archive in request.archives.values())
-        self._report_failures(CANNOT_PULL, self._pull_all(archives))
+        pull_errors = self._pull_all(archives)
+        by_chart = {(f"{each.chart.name} {each.chart.version}", error) for each, error in pull_errors}
+        self._report_failures(CANNOT_PULL, by_chart)
         pulled = []
         for request in wanted:
             if all(self._locate(archive, ".tgz").exists() for archive in request.archives.values()):
                 pulled.append(request)
             else:
                 self._failures[hash_inputs(request)] = "Helm couldn't pull its chart"
-        self._report_failures(CANNOT_RENDER, _run_all("rendering charts", self._render, pulled, _count_renderers()))
+        render_errors = _run_all("rendering charts", self._render, pulled, _count_renderers())
+        by_release = {(repr(request.name), error) for request, error in render_errors}
+        self._report_failures(CANNOT_RENDER, by_release)
         return bool(wanted)
 
-    def _report_failures(self, failed_step: str, messages: set[str]) -> None:
-        """Report what Helm couldn't do in one step. A chart that worked has an empty message."""
-        for message in sorted(messages - {""}):
-            problem = describe_failure("gitops", "chart", message)
-            self._report([replace(problem, subject=failed_step)])
+    def _report_failures(self, failed_step: str, errors: Iterable[tuple[str, str]]) -> None:
+        """Report what Helm couldn't do in one step. Each error comes after the name of its chart or release."""
+        for name, error in sorted(errors):
+            problem = describe_failure("gitops", "chart", error)
+            self._report([replace(problem, heading=f"{failed_step} {name}", subject=failed_step)])
 
     def _locate(self, key: object, suffix: str) -> Path:
         return self._folder / f"{hash_inputs(key)}{suffix}"
@@ -207,8 +211,8 @@ class RemoteCharts:
         """Return the file whose date tells when a chart or a whole server last timed out with these limits."""
         return self._locate((subject, self._timeout_s, self._pull_s), ".timeout")
 
-    def _pull_all(self, archives: Collection[Archive]) -> set[str]:
-        """Pull one chart from each server, which shows whether it answers, and then the others. Return warnings."""
+    def _pull_all(self, archives: Collection[Archive]) -> list[tuple[Archive, str]]:
+        """Pull one chart from each server, which shows whether it answers, and then the others. Return the errors."""
         missing = [archive for archive in archives if not self._locate(archive, ".tgz").exists()]
         slow_last = sorted(missing, key=lambda archive: self._locate_timeout(archive).exists())
         first: dict[str, Archive] = {}
@@ -225,34 +229,33 @@ class RemoteCharts:
                 if has_slot:
                     slots.release()
 
-        warnings = _run_all("asking chart servers", pull_first, first.values(), _MAX_SERVERS)
+        errors = _run_all("asking chart servers", pull_first, first.values(), _MAX_SERVERS)
         if self._answering:  # silent servers mustn't use up the time of those that work
             self._failed_pulls_s.clear()
         others = [archive for archive in slow_last if archive != first[archive.server]]
-        return warnings | _run_all("pulling charts", self._pull, others, MAX_PARALLEL)
+        return errors + _run_all("pulling charts", self._pull, others, MAX_PARALLEL)
 
     def _pull(self, archive: Archive) -> str:
-        """Pull a chart unless it or its server has just timed out; return a warning if it's still missing.
+        """Pull a chart unless it or its server has just timed out; if it's still missing, return why.
 
         Only failing pulls count towards the total time, so any number of charts can come from servers that work.
         """
         timeout_s, option = min((self._timeout_s, "chart_timeout_s"), (self._pull_s, "timeout_s"))
-        problem = f"{CANNOT_PULL} {archive.chart.name} {archive.chart.version}"
         advice = f"Check the connection, and try again in {_PAUSE_MINUTES} minutes"
-        silent = f"{problem}: {archive.server} doesn't answer in time. {advice}. If it's only slow, see {option}"
-        too_slow = f"{problem}: it took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
+        silent = f"{archive.server} doesn't answer in time. {advice}. If it's only slow, see {option}"
+        too_slow = f"it took longer than {timeout_s:g} s. Raise sources.gitops.{option}"
         if archive.server in self._silent or _is_recent(self._locate_timeout(archive.server), _PAUSE_MINUTES * 60):
             return silent
         if _is_recent(self._locate_timeout(archive), _PAUSE_MINUTES * 60):
             return too_slow
         if exact_sum(self._failed_pulls_s) / MAX_PARALLEL >= self._pull_s:
-            return f"{problem}: failing pulls took {self._pull_s:g} s, so it's left to the next run"
+            return f"failing pulls took {self._pull_s:g} s, so it's left to the next run"
         try:
             self._run_pull(archive, timeout_s)
         except (HelmError, OSError) as error:
             seems_silent = archive.server not in self._answering and _GAVE_UP.search(str(error))
             if not (seems_silent or isinstance(error, HelmTimeoutError)):
-                return f"{problem}: {_explain_failed_pull(archive, str(error))}"
+                return _explain_failed_pull(archive, str(error))
             self._note_timeout(archive)
             return silent if archive.server in self._silent else too_slow
         self._answering.add(archive.server)
@@ -281,7 +284,7 @@ class RemoteCharts:
                     write_whole(self._locate(archive, ".tgz"), pulled.read_bytes())
 
     def _render(self, request: Request) -> str:
-        """Render a release into the cache; return a warning if that fails, or has failed with this Helm and limits."""
+        """Render a release into the cache; return the error if that fails, or has failed with this Helm and limits."""
         digest = hash_inputs(request)
         self._failures[digest] = "Helm couldn't render its chart"  # only read if it has no manifests
         try:
@@ -293,7 +296,7 @@ class RemoteCharts:
                 write_whole(failure, reason.encode())
         except OSError as error:
             reason = str(error)
-        return f"{CANNOT_RENDER} {request.name!r}: {reason}" if reason else ""
+        return reason
 
     def _run_template(self, request: Request) -> str:
         """Save the manifests that `helm template` prints, or return why there are none."""
@@ -338,10 +341,11 @@ def _count_renderers() -> int:
     return min(os.cpu_count() or 1, _MAX_RENDERERS)
 
 
-def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> set[str]:
-    """Run Helm for each item in parallel, report the progress, and return the warnings."""
+def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> list[tuple[_Item, str]]:
+    """Run Helm for each item in parallel, and report the progress. Return the items that failed, with their errors."""
     with Pool(workers, stop_helm) as pool:
-        return set(gather(step, [pool.submit(run, item) for item in items]))
+        errors = gather(step, [pool.submit(run, item) for item in items])
+        return [(item, error) for item, error in zip(items, errors, strict=True) if error]
 
 
 def _explain_failed_pull(archive: Archive, error: str) -> str:

@@ -35,7 +35,7 @@ from kubefolio.sources.gitops.files.remote_charts import RemoteCharts
 from kubefolio.sources.gitops.files.revisions import Revisions
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.support.cache import Results, read_cached, write_cached
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import GitopsError
 from kubefolio.support.go_yaml import Plain, decode
 from kubefolio.support.progress import Ticker
 
@@ -411,8 +411,8 @@ class Repo:
                 continue
             count += 1
             if count > self.settings.max_files:
-                detail = f"gitops: more than {self.settings.max_files} YAML and JSON files. Set 'path' or 'max_files'"
-                raise SourceError(detail, f"{NOT_READ}: it has more than {self.settings.max_files} files (max_files)")
+                detail = f"more than {self.settings.max_files} YAML and JSON files. Set 'path' or 'max_files'"
+                raise GitopsError(detail, f"{NOT_READ}: it has more than {self.settings.max_files} files (max_files)")
             if path.endswith(YAML) or self.contains_object(path):
                 yield path
 

@@ -9,7 +9,7 @@ from kubefolio.sources.gitops.files import git
 from kubefolio.sources.gitops.files.checkout import Checkout, Tree, commit_tree, described, resolve
 from kubefolio.sources.gitops.files.settings import GitopsSettings, is_git_url
 from kubefolio.sources.options import read_secret
-from kubefolio.support.errors import SourceError
+from kubefolio.support.errors import GitopsError
 from kubefolio.support.version_ranges import VersionRange, parse_range
 from kubefolio.support.versions import parse_semver
 
@@ -44,7 +44,7 @@ class Revisions(ExitStack):
         if store is None or not commit:
             return None
         if commit not in self._trees and len(self._trees) <= MAX_REVISIONS:
-            with suppress(SourceError):
+            with suppress(GitopsError):
                 self._trees[commit] = self._read_tree(store, commit)
         return self._trees.get(commit)
 
@@ -62,7 +62,7 @@ class Revisions(ExitStack):
         arguments = ["ls-remote", "--symref", "--", self._remote.url if self._remote else "."]
         try:
             listing = git.run(self._opened.store, arguments, timeout_s=self._settings.timeout_s, remote=self._remote)
-        except SourceError:
+        except GitopsError:
             return {}
         head = "HEAD" if self._remote else "refs/remotes/origin/HEAD"
         refs = {}
@@ -97,7 +97,7 @@ class Revisions(ExitStack):
     def _read_tree(self, store: Path, commit: str) -> Tree:
         try:
             resolve(store, commit)
-        except SourceError:
+        except GitopsError:
             if self._remote is None:
                 raise
             arguments = ["fetch", "--quiet", "--no-tags", "--no-recurse-submodules", self._remote.url, commit]
@@ -120,5 +120,5 @@ class PastRevisions(Revisions):
         pinned_at = described(self._settings, resolve(store, commit), store).committed_at
         opened_at = self._opened.repository.committed_at
         if not (pinned_at and opened_at and pinned_at <= opened_at):
-            raise SourceError(f"gitops: {commit} is newer than the commit that names it", git.NOT_READ)
+            raise GitopsError(f"{commit} is newer than the commit that names it", git.NOT_READ)
         return super()._read_tree(store, commit)

@@ -55,7 +55,7 @@ class _Branch(NamedTuple):
 
 
 def read_timeline(store: Path, head: str, now: datetime, owner: str = "", cache: LogCache = NO_CACHE) -> CommitTimeline:
-    """Return the timeline that ends with a commit, or raise SourceError. `owner` is the name of the site's owner."""
+    """Return the timeline that ends with a commit, or raise GitopsError. `owner` is the name of the site's owner."""
     branch = cache.recall(_read_branch, store, head)
     earliest_s = _EARLIEST.timestamp()
     tomorrow_s = (now + timedelta(days=1)).timestamp()
