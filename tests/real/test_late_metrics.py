@@ -165,6 +165,15 @@ def test_init_asks_prometheus_nothing_and_says_nothing_false(site, gated):
     assert line.endswith("99 %}  # not checked: see the Reliability page")
 
 
+def read_once_updated(page):
+    """Return the text of a page once it has lost the notice. That's one step, since the page may load again."""
+    script = """notice => {
+        const text = document.readyState === "complete" && document.body.innerText;
+        return text && !text.includes(notice) && text;
+    }"""
+    return page.wait_for_function(script, arg=ON_THE_PAGE, polling=100, timeout=60_000).json_value()
+
+
 @pytest.mark.parametrize(
     ("command", "engine"),
     [
@@ -191,10 +200,7 @@ def test_an_open_page_gains_its_metrics_and_equals_one_that_waited(site, cluster
 
         gated.gate.set()
         preview.wait_for_message(WAS_READ)
-        for page in pages.values():
-            page.get_by_text(ON_THE_PAGE).wait_for(state="detached", timeout=60_000)
-            page.wait_for_load_state()
-        shown = {path: without_times(page.inner_text("body")) for path, page in pages.items()}
+        shown = {path: without_times(read_once_updated(page)) for path, page in pages.items()}
         assert "100%" in shown["reliability/"]
         assert (count_cluster_readings(cluster), gated.count_readings()) == (1, 1)
 
@@ -205,6 +211,29 @@ def test_an_open_page_gains_its_metrics_and_equals_one_that_waited(site, cluster
         for path in paths[:2]:  # a private preview's home page has prompts
             page.goto((site / "site" / path / "index.html").as_uri())
             assert without_times(page.inner_text("main")) in shown[path]
+
+
+def test_a_page_that_zensical_changed_while_it_was_loading_gains_its_metrics(site, gated, browser):
+    with serve(site, "kubefolio", "serve", "--engine=zensical") as preview, browser.page() as page:
+        preview.wait_for(ON_THE_PAGE, "reliability/")
+
+        def answer_too_late(route):
+            outdated = route.fetch()
+            gated.gate.set()
+            preview.wait_for("100%", "reliability/")
+            route.fulfill(response=outdated)
+
+        page.add_init_script("WebSocket.prototype.addEventListener = () => {};")  # it hears of no change
+        page.goto(preview.url + "reliability/")
+        loads = []
+        page.on("framenavigated", loads.append)
+        page.wait_for_function("() => performance.getEntriesByName(location.href, 'resource').length > 1")
+        assert not loads  # it has asked twice whether it's up to date
+
+        page.goto("about:blank")
+        page.route("**/reliability/", answer_too_late, times=1)
+        page.goto(preview.url + "reliability/", wait_until="commit", timeout=90_000)
+        assert "100%" in read_once_updated(page)
 
 
 @pytest.mark.parametrize("engine", [pytest.param("mkdocs", marks=pytest.mark.nightly), "zensical"])

@@ -27,6 +27,7 @@ WORDS = re.compile(r"""\b_\((["'])(.+?)\1""")
 """Translatable texts in templates."""
 HEAD = """{%- from "kubefolio/zensical.html" import kubefolio, _ with context -%}
 {%- set kubefolio_origin, kubefolio_page = kubefolio.origin, page.url -%}"""
+_RELOADER = "kubefolio-outdated.js"
 
 
 def write_configuration(language: LanguageSite, folder: Path, main_url: str) -> None:
@@ -64,6 +65,9 @@ def write_configuration(language: LanguageSite, folder: Path, main_url: str) -> 
         config["extra_javascript"] = [*(own.get("extra_javascript") or ()), urls[f"{prefix}{SCRIPT}"]]
         if (folder / name_docs(own) / prefix / FOR_THEME).exists():
             config["extra_javascript"].append(f"{prefix}{FOR_THEME}")
+    if language.build.policy.is_serving:
+        write_if_changed(folder / name_docs(own) / _RELOADER, package_path("assets/js/outdated.js").read_bytes())
+        config["extra_javascript"] = [*(config.get("extra_javascript") or ()), _RELOADER]
     _write_theme(language, folder / "theme")
     write_if_changed(folder / "mkdocs.yml", dump_yaml(config))
     link_other_files(language.folder, folder)
