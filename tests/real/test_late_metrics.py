@@ -216,6 +216,7 @@ def test_an_open_page_gains_its_metrics_and_equals_one_that_waited(site, cluster
 def test_a_page_that_zensical_changed_while_it_was_loading_gains_its_metrics(site, gated, browser):
     with serve(site, "kubefolio", "serve", "--engine=zensical") as preview, browser.page() as page:
         preview.wait_for(ON_THE_PAGE, "reliability/")
+        preview.wait_until(lambda: preview.read("kubefolio-outdated.js"))
 
         def answer_too_late(route):
             outdated = route.fetch()
