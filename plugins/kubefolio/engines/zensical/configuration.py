@@ -66,7 +66,8 @@ def write_configuration(language: LanguageSite, folder: Path, main_url: str) -> 
         if (folder / name_docs(own) / prefix / FOR_THEME).exists():
             config["extra_javascript"].append(f"{prefix}{FOR_THEME}")
     if language.build.policy.is_serving:
-        write_if_changed(folder / name_docs(own) / _RELOADER, package_path("assets/js/outdated.js").read_bytes())
+        script = package_path("engines/zensical/outdated.js").read_bytes()
+        write_if_changed(folder / name_docs(own) / _RELOADER, script)
         config["extra_javascript"] = [*(config.get("extra_javascript") or ()), _RELOADER]
     _write_theme(language, folder / "theme")
     write_if_changed(folder / "mkdocs.yml", dump_yaml(config))
