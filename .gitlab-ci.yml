@@ -4,7 +4,7 @@
 stages: [test, image, deploy]
 
 default:
-  image: docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
+  image: docker.io/library/python:3.14-slim
   interruptible: true
 
 variables:
@@ -19,7 +19,7 @@ workflow:
 # On the Python of benchmarks/counts.json.
 test:
   stage: test
-  image: docker.io/library/python:3.11.7-slim-bookworm
+  image: docker.io/library/python:3.14-slim-bookworm
   parallel:
     matrix:
       - STAGE: [checks, test, test-slow, test-servers]

@@ -2,7 +2,7 @@
 #   docker build --target site --build-arg SNAPSHOT=snapshot.json -t portfolio .      the site, built from a snapshot
 #   docker build --target builder -t portfolio-builder .                              what builds it in the cluster
 # Without SNAPSHOT the site shows the built-in example. 'make pin-images' looks the digests up again.
-ARG PYTHON_IMAGE=docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
+ARG PYTHON_IMAGE=docker.io/library/python:3.15-slim@sha256:65a65fc7b30b06cb6df4930fd4650697cb23f4c2698ab81fc87e4b031bc36928
 ARG NGINX_IMAGE=docker.io/nginx/nginx-unprivileged:1.30-alpine
 
 # hadolint ignore=DL3006

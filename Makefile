@@ -6,9 +6,10 @@
 escape_spaces = $(subst $() ,\ ,$(1))
 # Of the Pythons in the first argument, the first that is new enough and has the module in the second.
 suitable = $(call escape_spaces,$(shell for python in $(1); do \
-  if "$$python" -c 'import sys, $(2); sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then echo "$$python"; break; fi; done))
-PYTHONS := $(or $(call escape_spaces,$(PYTHON)),python3 python3.15 python3.14 python3.13 python3.12 python3.11 python)
-NO_PYTHON := kubefolio needs Python 3.11 or later (on Debian, with python3-venv). Install it, or name it: make $(MAKECMDGOALS) PYTHON=/path/to/python3
+  if "$$python" -c 'import sys, $(2); sys.exit(sys.version_info < (3, 14))' 2>/dev/null; then echo "$$python"; break; fi; done))
+# The Python of .python-version comes first. CONTRIBUTING.md says why.
+PYTHONS := $(or $(call escape_spaces,$(PYTHON)),python3.14 python3 python3.15 python)
+NO_PYTHON := kubefolio needs Python 3.14 or later, with its venv module. Install it, or name it: make $(MAKECMDGOALS) PYTHON=/path/to/python3
 BIN := .venv/bin
 install = $(BIN)/uv pip install --quiet --python $(1)
 # It also compiles the templates as they are now.
@@ -179,7 +180,7 @@ outputs: .venv/test basic-servers ## run the manual's commands, and correct thei
 	$(BIN)/python -m pytest --update-golden tests/manual/test_commands.py -k '$(ONLY)'
 
 lighthouse: .venv/test servers ## measure every kind of page as a phone sees it, on an idle machine (PAGES="home cv": only those)
-	$(BIN)/npm install --silent --no-audit --no-fund --prefix .cache/npm lighthouse@12
+	$(BIN)/npm install --silent --no-audit --no-fund --prefix .cache/npm lighthouse@13
 	$(BIN)/python -m tools.lighthouse .cache/lighthouse $(PAGES)
 
 clean: ## remove what can be made again

@@ -13,11 +13,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from benchmarks.figures import Figure
-
-T = TypeVar("T")
 
 _LAUNCHER = """\
 import json, os, sys, time
@@ -105,13 +103,13 @@ def choose_core() -> int:
     return min(os.sched_getaffinity(0))
 
 
-def _run_on_one_core(tasks: Sequence[Callable[[], T]]) -> list[T]:
+def _run_on_one_core[T](tasks: Sequence[Callable[[], T]]) -> list[T]:
     """Run each task in a thread that's bound to the shared core, as are the processes that it starts."""
     with ThreadPoolExecutor(len(tasks), initializer=os.sched_setaffinity, initargs=(0, {choose_core()})) as pool:
         return list(pool.map(lambda task: task(), tasks))
 
 
-def take_turns(tasks: Sequence[Callable[[], T]], rounds: int) -> list[list[T]]:
+def take_turns[T](tasks: Sequence[Callable[[], T]], rounds: int) -> list[list[T]]:
     """Run each task once a round, and return the results of each. Every second round runs them in reverse order."""
     results: list[list[T]] = [[] for _ in tasks]
     turns = list(zip(tasks, results, strict=True))

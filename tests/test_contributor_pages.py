@@ -38,7 +38,7 @@ def list_words_of_the_code():
 def can_import(name):
     try:
         pkgutil.resolve_name(name)
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return False
     return True
 

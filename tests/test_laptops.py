@@ -147,7 +147,7 @@ def make(tmp_path):
     """Return a function that runs make in a small clone, where `python3` is too old. It installs nothing."""
     shutil.copy(ROOT / "Makefile", tmp_path)
     (tmp_path / "bin").mkdir()
-    old = f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = (3, 9); $2"\n'
+    old = f'#!/bin/sh\nexec {sys.executable} -c "import sys; sys.version_info = (3, 13); $2"\n'
     (tmp_path / "bin/python3").write_text(old)
     (tmp_path / "bin/python3").chmod(0o755)
     (tmp_path / "requirements").symlink_to(ROOT / "requirements")
@@ -162,17 +162,17 @@ def make(tmp_path):
 
 def test_make_says_in_one_line_that_python_is_too_old(tmp_path, make):
     (line,) = make().stderr.splitlines()
-    assert "needs Python 3.11 or later" in line
+    assert "needs Python 3.14 or later" in line
     assert not (tmp_path / ".venv").exists()
 
 
-@pytest.mark.parametrize(("used", "is_replaced"), [("python3", True), ("uninstalled", True), ("python3.12", False)])
+@pytest.mark.parametrize(("used", "is_replaced"), [("python3", True), ("uninstalled", True), ("python3.15", False)])
 def test_make_replaces_an_environment_without_a_suitable_python(tmp_path, make, used, is_replaced):
-    (tmp_path / "bin/python3.12").symlink_to(sys.executable)
+    (tmp_path / "bin/python3.15").symlink_to(sys.executable)
     (tmp_path / ".venv/bin").mkdir(parents=True)
     (tmp_path / ".venv/bin/python").symlink_to(tmp_path / "bin" / used)
     (tmp_path / ".venv/bin/uv").touch()
-    assert make("--dry-run").stdout.startswith("python3.12 -m venv --clear") == is_replaced
+    assert make("--dry-run").stdout.startswith("python3.15 -m venv --clear") == is_replaced
 
 
 def test_make_takes_a_python_whose_path_has_a_space(tmp_path, make):

@@ -1,9 +1,9 @@
 """Every Python that kubefolio accepts gives the same result."""
 
-import ast
 import gzip
 import math
 import re
+import shutil
 import subprocess
 import sys
 
@@ -14,7 +14,6 @@ from kubefolio.measures.expression import parse_expression
 from kubefolio.support.arithmetic import exact_sum
 from tests.compat.sites import NEWEST, copy_site, find_key
 from tests.installing import ROOT, UV, run
-from tests.real.servers.programs import find_program
 
 NOTES = """# Notes
 
@@ -28,49 +27,6 @@ TODO: move the key from under the flowerpot.
 > A quote
 TODO: oil the hinges.
 """
-
-POSSESSIVE = r"(?:[*+?]|\{[\d,]+\})\+"
-POSSESSIVE_GROUP = re.compile(rf"(?:^|(?<!\()\)){POSSESSIVE}(?![*+?])")
-"""A string that begins with such a quantifier follows another, or a variable, which may end with a group."""
-
-
-def list_sources():
-    return [file for folder in ("plugins", "hooks", "tools") for file in sorted((ROOT / folder).rglob("*.py"))]
-
-
-def find_possessive_groups(source):
-    """Yield the lines of the strings that have one."""
-    if not re.search(r"[*+?}]\+", source):
-        return
-    for node in ast.walk(ast.parse(source)):
-        if isinstance(node, ast.Constant) and isinstance(node.value, str | bytes):
-            text = node.value.decode("latin-1") if isinstance(node.value, bytes) else node.value
-            without_escapes = re.sub(r"\\.", "x", text)
-            if POSSESSIVE_GROUP.search(without_escapes):
-                yield node.lineno
-
-
-@pytest.mark.parametrize(
-    ("source", "lines"),
-    [
-        (r'r"(?:ab)*+"', [1]),
-        (r'rb"(a|\\)++"', [1]),
-        (r'rf"(?:{a}b){{3,}}+"', [1]),
-        (r'f"{GROUP}?+"', [1]),
-        (r'GROUP + "*+"', [1]),
-        (r'r"(?>(?:ab)*)[ab]*+\)*+"', []),
-    ],
-)
-def test_a_possessive_group_is_found_however_it_is_written(source, lines):
-    assert list(find_possessive_groups(source)) == lines
-
-
-def test_no_pattern_has_a_possessive_group():
-    """Before Python 3.11.5, `(?:ab)*+` matches `a`: https://github.com/python/cpython/issues/106052."""
-    found = []
-    for file in list_sources():
-        found += [f"{file}:{line}" for line in find_possessive_groups(file.read_text("utf-8"))]
-    assert found == [], "write (?>(?:…)*) instead of (?:…)*+"
 
 
 @pytest.mark.parametrize(
@@ -88,12 +44,11 @@ def test_the_sums_of_an_expression_are_rounded_once(function, value):
 
 
 def find_other_python():
-    """Return Debian's Python, or if that runs the tests, the one on the PATH."""
-    describe = "import sys, tomllib; print(sys.version)"
-    for python in (find_program("/usr/bin/python3"), find_program("python3")):
-        version = subprocess.run([python, "-c", describe], capture_output=True, text=True, check=False).stdout
-        if version.strip() not in ("", sys.version):
-            return python
+    """Return the other Python that kubefolio accepts, if it's on the PATH."""
+    python = shutil.which("python3.15" if sys.version_info[:2] == (3, 14) else "python3.14")
+    # pyenv has a command for each version, but only those that are chosen run.
+    if python and subprocess.run([python, "--version"], capture_output=True, check=False).returncode == 0:
+        return python
     return sys.executable  # the locked installation is still another one
 
 

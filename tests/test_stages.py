@@ -85,8 +85,8 @@ def test_the_pipelines_have_a_job_for_each_stage_of_ci_run():
 
 def test_the_pipelines_use_the_python_for_which_calls_are_counted():
     version = json.loads(RECORD.read_text())["python"].split()[1]
-    assert f"/python:{version}." in read_jobs(".github/workflows/test.yml")["test"]["container"]["image"]
-    assert f"/python:{version}." in read_jobs(".gitlab-ci.yml")["test"]["image"]
+    assert f"/python:{version}-" in read_jobs(".github/workflows/test.yml")["test"]["container"]["image"]
+    assert f"/python:{version}-" in read_jobs(".gitlab-ci.yml")["test"]["image"]
 
 
 @pytest.mark.parametrize(("broken", "code"), [("", 0), ("checks test-slow", 1)])

@@ -113,7 +113,7 @@ def test_a_new_site_is_built_again_from_its_record_alone_to_the_same_bytes(progr
 
 
 @pytest.mark.nightly
-@pytest.mark.parametrize("python", ["3.11", "3.14", "3.15"])
+@pytest.mark.parametrize("python", ["3.14", "3.15"])
 @pytest.mark.parametrize("platform", PLATFORMS)
 def test_no_install_needs_a_compiler(wheel, python, platform):
     target = (f"--python-version={python}", f"--python-platform={platform}")

@@ -18,7 +18,7 @@ from functools import partial
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
-from typing import Any, TypeAlias
+from typing import Any
 
 import click
 
@@ -31,7 +31,7 @@ from tests.real.servers.process import listens, run_tool, running
 from tests.real.servers.programs import find_program
 from tests.real.site import ROOT, publish
 
-Report: TypeAlias = dict[str, Any]
+type Report = dict[str, Any]
 
 TARGET = 95
 PROGRAM = ROOT / ".cache/npm/node_modules/lighthouse/cli/index.js"

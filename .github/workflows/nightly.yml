@@ -16,7 +16,7 @@ jobs:
         stage: [checks, test, test-slow, test-servers, test-nightly]
     runs-on: ubuntu-24.04
     container:
-      image: docker.io/library/python:3.13-slim@sha256:8d9d0b8bcf6506481eae4907c18f5e3e7902e629f5f6d684f9e7c32e85e3ddf0
+      image: docker.io/library/python:3.14-slim
       options: --init # reaps the processes that tests kill
     timeout-minutes: 300 # test-nightly runs one test at a time, for hours
     permissions:
@@ -38,7 +38,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.15"]
+        python: ["3.14", "3.15"]
         stage: [test, test-slow, test-servers]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -69,7 +69,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: make newest engines
 
   # Argo CD and Traefik run in a network namespace, which a container can't make.
@@ -84,7 +84,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
@@ -102,7 +102,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes debian-archive-keyring mmdebstrap
       - run: kind create cluster --name nightly --wait 5m
       - run: sudo env "PATH=$PATH" make node-test KIND=nightly

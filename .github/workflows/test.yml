@@ -17,7 +17,7 @@ jobs:
         stage: [checks, test, test-slow, test-servers]
     runs-on: ubuntu-24.04
     container:
-      image: docker.io/library/python:3.11.7-slim-bookworm
+      image: docker.io/library/python:3.14-slim-bookworm
       options: --init # reaps the processes that tests kill
     timeout-minutes: 60
     permissions:
@@ -45,7 +45,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes nginx prometheus redis-server
       - run: make programs
@@ -67,7 +67,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: python -m pip install --require-hashes -r requirements/test.txt
       - run: python -m pip install --no-deps --editable .
       - run: python -m pytest tests/test_wheel.py
@@ -84,7 +84,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: make audit
 
   # What the pages of a pull request look like: the published site as an artifact, built from the snapshot in Git.
@@ -100,7 +100,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
-          python-version: "3.13"
+          python-version-file: .python-version
       - run: make published
       - id: upload
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

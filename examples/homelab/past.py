@@ -9,7 +9,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
-from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
 from kubefolio.collect.read import read_example
@@ -67,8 +66,6 @@ RESULTS = {
 """Measures in the projects' tables of results, and the range of their earlier values."""
 EARLIER_BACKUPS: Values = {(NOW.date() - timedelta(days=back)).isoformat(): "1 0" for back in range(2, 30)}
 """The nightly backups before those that the cluster has."""
-
-T = TypeVar("T")
 
 
 def list_lines() -> list[State]:
@@ -140,7 +137,7 @@ def _invent_downtime(measured: Values, until: str) -> Values:
     return earlier | {day: minutes for day, minutes in measured.items() if day <= until}
 
 
-def _value(until: Mapping[str, T], day: str, now: T) -> T:
+def _value[T](until: Mapping[str, T], day: str, now: T) -> T:
     return next((value for end, value in sorted(until.items()) if day < end), now)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import yaml
 
@@ -15,7 +15,7 @@ CHART = DEPLOY / "chart"
 NAME = "portfolio"
 """Name of the release and its namespace."""
 
-Manifest: TypeAlias = dict[str, Any]
+type Manifest = dict[str, Any]
 
 IMAGE = {"repository": "ghcr.io/example/portfolio", "tag": f"1@sha256:{'0123456789abcdef' * 4}"}
 START: Manifest = yaml.safe_load((DEPLOY / "values.yaml").read_text()) | {"image": IMAGE}

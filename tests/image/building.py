@@ -1,6 +1,6 @@
 """Build the Dockerfile's images with buildah on a Debian base, and run them.
 
-No registry and no daemon: `mmdebstrap` makes a root file system with Python and nginx, which stands in for both base
+No registry and no daemon: `mmdebstrap` makes a root file system with nginx and Python, which stands in for both base
 images. Wheels are downloaded on the host and handed in, since a build must not depend on how a machine
 reaches its package index.
 """
@@ -19,14 +19,15 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from kubefolio.cli.deploy.writers.python_version import USUAL_PYTHON
 from tests.real.servers.pinned import CACHE
 from tests.real.servers.ports import LOOPBACK
 from tests.real.servers.process import listens, running
 from tests.real.servers.programs import REPOSITORY, find_program
 
 SUITE = "trixie"
-"""Debian with the Python of the Dockerfile, 3.13, and an nginx of the current years, 1.26."""
-_PACKAGES = "python3,python3-venv,nginx,ca-certificates"
+"""Debian with an nginx of the current years, 1.26. It lacks the Dockerfile's Python, which comes from conda-forge."""
+_PACKAGES = "nginx,ca-certificates"
 _CACHE = CACHE / "images"
 _PLATFORMS = ("manylinux_2_28_x86_64", "manylinux2014_x86_64", "manylinux_2_17_x86_64")
 _LIMIT_S = 1500
@@ -81,7 +82,8 @@ class Workshop:
     def make_base(self, *more_packages: str) -> None:
         """Make the base image from Debian's packages."""
         rootfs = make_rootfs(*more_packages)
-        (self.folder / "Base").write_text(f"FROM scratch\nADD {rootfs.name} /\nRUN python3 -m venv /usr/local\n")
+        steps = ("FROM scratch", f"ADD {rootfs.name} /", "RUN /opt/python/bin/python3 -m venv /usr/local")
+        (self.folder / "Base").write_text("\n".join(steps))
         self.buildah("bud", "--isolation=chroot", "-q", "-f", self.folder / "Base", "-t", "localhost/base", _CACHE)
 
     def make_busybox(self, tag: str) -> None:
@@ -106,7 +108,7 @@ class Workshop:
     def download(self, *requirements: str | Path) -> None:
         """Download packages that have wheels."""
         platforms = [f"--platform={platform}" for platform in _PLATFORMS]
-        options = ("--only-binary=:all:", "--python-version=3.13", "--implementation=cp", *platforms)
+        options = ("--only-binary=:all:", f"--python-version={USUAL_PYTHON}", "--implementation=cp", *platforms)
         self.pip("download", f"--dest={self.folder}/wheels", *options, *requirements)
 
     def pip(self, *arguments: str | Path) -> None:
@@ -131,11 +133,13 @@ class Workshop:
 
 def make_rootfs(*more_packages: str) -> Path:
     """Return the archive of the base image's files, which is made once for all runs."""
-    rootfs = _CACHE / f"{'-'.join((SUITE, *more_packages))}.tar"
+    rootfs = _CACHE / f"{'-'.join((SUITE, USUAL_PYTHON, *more_packages))}.tar"
     if not rootfs.exists():
         _CACHE.mkdir(parents=True, exist_ok=True)
         packages = ",".join((_PACKAGES, *more_packages))
-        command = ["mmdebstrap", "--variant=minbase", f"--include={packages}", SUITE, f"{rootfs}.new.tar"]
+        install = 'micromamba create --yes --prefix "$1/opt/python" --relocate-prefix /opt/python --always-copy'
+        hook = f"--customize-hook={install} --override-channels -c conda-forge python={USUAL_PYTHON}"
+        command = ["mmdebstrap", "--variant=minbase", f"--include={packages}", hook, SUITE, f"{rootfs}.new.tar"]
         subprocess.run(command, check=True, capture_output=True, timeout=_LIMIT_S)
         Path(f"{rootfs}.new.tar").rename(rootfs)
     return rootfs

@@ -71,7 +71,7 @@ def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path
     site, runner, port = tmp_path / "notes", tmp_path / "runner", free_port()
     name = f"x{secrets.token_hex(8)}"  # of a node, an application and a host
     files = write_own_site(site, engine)
-    (site / "Dockerfile").write_text(files["Dockerfile"].replace("python:3.13-slim", "python:3.10-alpine"))
+    (site / "Dockerfile").write_text(files["Dockerfile"].replace("python:3.15-slim", "python:3.10-alpine"))
     shop.make_busybox("docker.io/library/nginx:stable-alpine")
     subprocess.run([sys.executable, "-m", "uv", "venv", "--quiet", "--seed", tmp_path / "python"], check=True)
     objects = [thing("v1", "Node", f"/{name}-1"), *release(name, name)]

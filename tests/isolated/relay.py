@@ -73,7 +73,7 @@ class Outside:
         try:
             self._connection.send((_name(item), following))
             reports = self._connection.recv()
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             complaint = f"pytest ended inside the namespace; its last words:\n{last_lines(self._log)}"
             self._stop()
             return [pytest.TestReport(item.nodeid, item.location, {}, "failed", complaint, "call")]

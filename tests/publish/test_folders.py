@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import tempfile
 import time
 from pathlib import Path
 
@@ -51,13 +50,9 @@ def test_a_failed_build_leaves_the_old_site_and_nothing_else(tmp_path: Path) -> 
     assert list(tmp_path.iterdir()) == [tmp_path / "site"]
 
 
-def test_a_site_is_published_where_the_system_finds_a_path_with_dots(tmp_path, monkeypatch):
+def test_a_site_is_published_where_the_system_finds_a_path_with_dots(tmp_path):
     (tmp_path / "real/site").mkdir(parents=True)
     (tmp_path / "link").symlink_to("real/site")
-    make_folder = tempfile.mkdtemp
-    monkeypatch.setattr(
-        tempfile, "mkdtemp", lambda *arguments, **place: os.path.normpath(make_folder(*arguments, **place))
-    )  # as since 3.12
     with add_generation(tmp_path / "link/../www") as folder:
         write(folder, "new")
     assert served(tmp_path / "real/www") == "new"

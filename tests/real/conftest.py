@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
-from typing import TypeAlias, TypeVar
 
 import pytest
 import urllib3
@@ -31,15 +30,14 @@ from tests.real.site import publish
 HERE = Path(__file__).parent
 PODS = tuple(f"pod-{number}" for number in range(7))
 
-S = TypeVar("S")
 
-StartApiServer: TypeAlias = Callable[..., ApiServer]
+type StartApiServer = Callable[..., ApiServer]
 """Takes the options of `running_apiserver`."""
-StartPrometheus: TypeAlias = Callable[[str | Path], Prometheus]
+type StartPrometheus = Callable[[str | Path], Prometheus]
 """Takes samples, see `running_prometheus`."""
-ServeSite: TypeAlias = Callable[..., Nginx]
+type ServeSite = Callable[..., Nginx]
 """Takes a folder and, if wanted, an nginx.conf, see `running_nginx`."""
-StartFaultyHttp: TypeAlias = Callable[..., FaultyHttp]
+type StartFaultyHttp = Callable[..., FaultyHttp]
 """Takes canned responses, see `faulty_http`."""
 
 
@@ -61,7 +59,7 @@ def skip_or_fail_without_server() -> Iterator[None]:
         pytest.skip(str(missing))
 
 
-def _enter(stack: ExitStack, server: AbstractContextManager[S]) -> S:
+def _enter[S](stack: ExitStack, server: AbstractContextManager[S]) -> S:
     with skip_or_fail_without_server():
         return stack.enter_context(server)
 

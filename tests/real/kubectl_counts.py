@@ -7,14 +7,14 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any, TypeAlias
+from typing import Any
 
 from kubefolio.integrations import KINDS, Kind
 from kubefolio.model.ownership import OBJECTS
 from tests.real.kubectl_standard import count_standard
 from tests.real.servers.kubeclient import ApiServer
 
-Obj: TypeAlias = dict[str, Any]
+type Obj = dict[str, Any]
 
 FACTORS: dict[str, Decimal] = {"": Decimal(1), "m": Decimal("0.001")}
 FACTORS |= {letter: Decimal(1000) ** power for power, letter in enumerate("kMGT", 1)}

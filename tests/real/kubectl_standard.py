@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import Any, Protocol, TypeAlias
+from typing import Any, Protocol
 
-Obj: TypeAlias = dict[str, Any]
-Key: TypeAlias = tuple[str, str, str]
+type Obj = dict[str, Any]
+type Key = tuple[str, str, str]
 
 RUNNING = ("Deployment", "StatefulSet", "DaemonSet")
 WORKLOADS = ("deployments.apps", "statefulsets.apps", "daemonsets.apps", "jobs.batch", "cronjobs.batch")

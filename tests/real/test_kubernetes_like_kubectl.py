@@ -64,7 +64,7 @@ def kubectl_connects(apiserver):
 def we_connect():
     try:
         return b'"default"' in connect(KubernetesSettings()).get(PATH)
-    except (SourceError, FetchError):
+    except SourceError, FetchError:
         return False
 
 

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 from kubefolio.facts.base import Missing, Origin, Reading, SourceName, Untrusted
 from kubefolio.facts.cluster import CustomResourceDefinition, Node, Resources
@@ -15,11 +15,10 @@ from kubefolio.facts.workloads import Container, Owner, Pod, Tracking, Workload,
 from tests.scenarios.moments import LONG_AGO, NOW
 
 U = Untrusted
-F = TypeVar("F")
 NOT_STATED = Missing("not set on the object", "not-reported")
 
 
-def found(*facts: F, source: SourceName = "kubernetes", locator: str = "/api") -> Reading[F]:
+def found[F](*facts: F, source: SourceName = "kubernetes", locator: str = "/api") -> Reading[F]:
     """Return a reading that found these facts."""
     return Reading(facts, Origin(source, locator, NOW))
 

@@ -15,14 +15,15 @@ from tests.systems.test_laptops import fetch, list_offline_variables, need
 @pytest.fixture(scope="module")
 def shell(tmp_path_factory):
     """Return what comes before each of the user's commands. What they would download is in their home already."""
-    need("debian-12", "wheels-3.11.0")
+    need("debian-12", "python-3.14", "wheels-3.14")
     root = tmp_path_factory.mktemp("debian") / "root"
     home = root / "home/sam"
     run("cp", "--archive", CACHE / "debian-12", root)
+    run("cp", "--archive", CACHE / "python-3.14", root / "opt/python")
     run("cp", "/etc/hosts", "/etc/resolv.conf", root / "etc")
     run("chroot", root, "useradd", "--create-home", "sam")
     run("git", "clone", "--no-hardlinks", ROOT, home / "kubefolio")
-    run("cp", "--archive", CACHE / "wheels-3.11.0", home / "wheels")
+    run("cp", "--archive", CACHE / "wheels-3.14", home / "wheels")
     programs = home / ".cache" / CACHE.name
     programs.mkdir(parents=True)
     run("cp", "--archive", *(package.folder() for package in PACKAGES if package.is_basic), programs)
@@ -45,4 +46,4 @@ def test_make_test_passes(shell, tmp_path):
         done = subprocess.run([*shell, "make", "test"], stdout=output, stderr=subprocess.STDOUT, check=False)
     printed = log.read_text("utf-8")
     assert done.returncode == 0, printed[-6000:]
-    assert "Python 3.11.2" in printed
+    assert "Python 3.14" in printed

@@ -181,7 +181,7 @@ def test_what_windows_vendors_is_the_chart_and_the_code(windows, committed):
 def test_make_refuses_a_python_that_is_too_old(newest):
     newest.run("git", "clone", "clone", "second")
     (line,) = newest.run("sh", "-c", "! make serve PYTHON=python3.9", folder="second").splitlines()
-    assert "needs Python 3.11 or later" in line
+    assert "needs Python 3.14 or later" in line
     assert not (newest.home / "second/.venv").exists()
 
 

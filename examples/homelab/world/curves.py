@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from typing import TypeVar
 
 from examples.homelab.world.names import NOW, number
 
@@ -136,10 +135,7 @@ def outages(grid: Grid, spans: tuple[tuple[datetime, timedelta], ...]) -> list[i
     return [0 if place in down else 1 for place in range(len(grid.times))]
 
 
-T = TypeVar("T")
-
-
-def unseen(grid: Grid, values: Sequence[T], span: tuple[datetime, timedelta]) -> list[T | None]:
+def unseen[T](grid: Grid, values: Sequence[T], span: tuple[datetime, timedelta]) -> list[T | None]:
     """Return the values with a gap."""
     start, length = span
     dark = range(grid.index(start), grid.index(start + length))

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 from hashlib import sha256
-from typing import Any, TypeAlias
+from typing import Any
 
-Obj: TypeAlias = dict[str, Any]
+type Obj = dict[str, Any]
 """A Kubernetes object as its manifest."""
 
 NOW = datetime(2026, 11, 22, 12, 0, tzinfo=UTC)

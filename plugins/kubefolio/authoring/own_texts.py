@@ -195,7 +195,8 @@ def _read_without_comments(path: Path) -> str:
     if path.suffix not in (".yml", ".yaml"):
         return text
     try:
-        values = [range(token.start_mark.index, token.end_mark.index) for token in yaml.scan(text, yaml.CSafeLoader)]
+        marks = [(token.start_mark, token.end_mark) for token in yaml.scan(text, yaml.CSafeLoader)]
+        values = [range(start.index, end.index) for start, end in marks if start and end]
     except yaml.YAMLError:
         return text
     return _COMMENT.sub(lambda match: match[0] if any(match.start() in value for value in values) else "", text)

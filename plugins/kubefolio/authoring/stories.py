@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from kubefolio.authoring.named_measures import find_measures
 from kubefolio.authoring.page_macros import may_name_facts, may_print_facts
@@ -21,8 +21,6 @@ from kubefolio.rendering.portfolio.written import is_blank
 from kubefolio.support.errors import PageError
 from kubefolio.support.front_matter import find_front_mistakes, parse_front_matter
 from kubefolio.support.problems import Problem, Severity
-
-T = TypeVar("T")
 
 POSTS = "blog/posts/"
 """The folder of posts, below docs/."""
@@ -149,7 +147,7 @@ class OwnPages:
         mistakes = () if self._fronts[page.src_uri] else find_front_mistakes(page.content_string)
         return [Problem(Severity.ERROR, text, f"docs/{page.src_uri}", line) for line, text in mistakes]
 
-    def _parse_all(self, folder: str, parse: Callable[..., T]) -> list[T]:
+    def _parse_all[T](self, folder: str, parse: Callable[..., T]) -> list[T]:
         """Return the pages of a folder as projects or incidents, or raise a PageError with the mistakes of all."""
         stories = []
         problems = []

@@ -77,6 +77,6 @@ def _find_marks(language: str) -> tuple[str, str]:
     """Return a language's mark for thousands and its decimal mark."""
     try:
         locale = Locale.parse(language.replace("-", "_"))
-    except (ValueError, UnknownLocaleError):
+    except ValueError, UnknownLocaleError:
         return "", ""
     return get_group_symbol(locale), get_decimal_symbol(locale)

@@ -177,7 +177,7 @@ def _read_chart_policy() -> dict[str, list[str]]:
 
     try:
         return msgspec.convert(read_config(Path(find_values())).get("contentSecurityPolicy"), dict[str, list[str]])
-    except (KubefolioError, OSError, ValueError):
+    except KubefolioError, OSError, ValueError:
         return {}
 
 

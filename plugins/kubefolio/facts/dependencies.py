@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from itertools import accumulate
-from typing import Literal, TypeVar
+from typing import Literal
 
 import msgspec
 
@@ -38,13 +38,12 @@ STORAGE_DRIVERS = {
 """IDs in the catalogue, by a part of the provisioner's name."""
 SIGN_IN_PROXIES = {"ak-outpost-": "authentik"}
 """IDs in the catalogue, by the beginning of the Services that they create for their proxies, in any namespace."""
-_Candidate = TypeVar("_Candidate")
 
 
-def list_nearest(file: str, candidates: Mapping[_Candidate, str]) -> list[_Candidate]:
+def list_nearest[Candidate](file: str, candidates: Mapping[Candidate, str]) -> list[Candidate]:
     """Return the candidates whose files share the most folders with a file: each cluster may have a folder."""
     folders = _list_folders(file)
-    by_nearness = defaultdict[int, list[_Candidate]](list)
+    by_nearness = defaultdict[int, list[Candidate]](list)
     for candidate, other in candidates.items():
         by_nearness[len(folders & _list_folders(other))].append(candidate)
     nearest = by_nearness[max(by_nearness, default=0)]

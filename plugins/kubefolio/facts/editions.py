@@ -7,7 +7,7 @@ struct have marks of their own.
 import enum
 from typing import Annotated, TypeVar
 
-E = TypeVar("E")
+E = TypeVar("E")  # an alias made with `type` would hide its mark from the code that reads a field's hint
 
 
 class Mark(enum.Enum):

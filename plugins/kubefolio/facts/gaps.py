@@ -11,7 +11,7 @@ A kind that isn't installed is no gap: it hides nothing.
 """
 
 from collections.abc import Collection, Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -19,8 +19,6 @@ from kubefolio.facts.base import Cause, Missing, NotReadError, Partial, Reading,
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.facts.problems import is_failure
 from kubefolio.support.language import mark
-
-T = TypeVar("T")
 
 NEWER_KINDS: frozenset[Cause] = frozenset({"not-recorded"})
 """Tolerate these, and an older snapshot keeps its verdicts though it lacks kinds that we read today."""
@@ -57,7 +55,7 @@ def check_complete(*parts: Reading[Any], namespace: str = "") -> None:
             raise NotReadError(reason, part.origin)
 
 
-def permitted(*parts: Reading[T]) -> tuple[T, ...]:
+def permitted[T](*parts: Reading[T]) -> tuple[T, ...]:
     """Return the facts that may be listed. If a kind is unread, measures that use the result are partial."""
     facts: list[T] = []
     for part in parts:

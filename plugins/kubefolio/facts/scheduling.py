@@ -1,15 +1,13 @@
 """What decides where a pod can run, and what would become of it without its node."""
 
 from functools import lru_cache
-from typing import Literal, TypeVar
+from typing import Literal
 
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, NotReadError, Untrusted
 from kubefolio.facts.editions import AliasedNode, Name, Public
 from kubefolio.facts.selector import Requirement, Selector
-
-T = TypeVar("T")
 
 Labels = tuple[tuple[Untrusted, Untrusted], ...]
 Quantities = tuple[tuple[Untrusted, int], ...]
@@ -22,7 +20,7 @@ HOST_PORT = "port:"
 """Prefix of a host port, counted as a resource of which each node has one."""
 
 
-def recorded(value: T | None) -> T:
+def recorded[T](value: T | None) -> T:
     """Return rules or fates; raise NotReadError if the snapshot is older than they are."""
     if value is None:
         raise NotReadError(NOT_RECORDED)

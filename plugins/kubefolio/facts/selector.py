@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Generic, TypeVar
 
 import msgspec
 
@@ -12,8 +11,6 @@ from kubefolio.facts.editions import Name, Public
 TERM = re.compile(r"(?:[^,(]|\([^)]*\))+")
 SET_TERM = re.compile(r"(\S+)\s+(in|notin)\s*\(([^)]*)\)")
 EQUAL_TERM = re.compile(r"([^=!]*)(!=|==?|)(.*)", re.DOTALL)
-
-_T = TypeVar("_T")
 
 
 class Requirement(msgspec.Struct, frozen=True):
@@ -52,13 +49,13 @@ class Selector(msgspec.Struct, frozen=True):
         return not self.expressions or all(requirement.holds(labels) for requirement in self.expressions)
 
 
-class SelectorIndex(Generic[_T]):
+class SelectorIndex[T]:
     """Finds the objects whose selectors match some labels, without trying every selector of the namespace.
 
     Each selector is stored under the least used label or key that it requires. One that requires none is always tried.
     """
 
-    def __init__(self, entries: Iterable[tuple[str, Selector, _T]]) -> None:
+    def __init__(self, entries: Iterable[tuple[str, Selector, T]]) -> None:
         """Index objects, each given after the namespace in which it selects and its selector."""
         self._entries = list(entries)
         self._positions: dict[str, dict[object, tuple[int, ...]]] = {}
@@ -67,7 +64,7 @@ class SelectorIndex(Generic[_T]):
             for label in _choose_labels(selector, by_label):
                 by_label[label] = (*by_label.get(label, ()), position)
 
-    def find(self, labels: Iterable[tuple[Untrusted, Untrusted]], *namespaces: str) -> Iterator[_T]:
+    def find(self, labels: Iterable[tuple[Untrusted, Untrusted]], *namespaces: str) -> Iterator[T]:
         """Yield the objects that select these labels, for each namespace in the order in which they were given."""
         values = dict(labels)
         for by_label in filter(None, map(self._positions.get, namespaces)):

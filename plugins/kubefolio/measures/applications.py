@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
-from typing import TypeVar
 
 from kubefolio.facts.base import Missing, NotReadError, Origin, Origins, attempt, collect_origins, note_origins
 from kubefolio.facts.factset import FactSet
@@ -17,8 +16,6 @@ from kubefolio.model.lookup import index_listed, spell_out
 from kubefolio.model.verdict import NotKnown
 from kubefolio.support.language import Message, mark
 from kubefolio.support.spelling import suggest
-
-_Default = TypeVar("_Default")
 
 NOT_LISTED = Missing("this site lists no such application", "undecidable")
 NAMESAKES = Missing("several applications have this name", "undecidable")
@@ -135,5 +132,5 @@ class Measurements(dict[str, Measurement]):
     def __contains__(self, name: object) -> bool:
         return super().__contains__(name) or self._find(str(name)) is not None
 
-    def get(self, name: str, default: _Default | None = None) -> Measurement | _Default | None:  # type: ignore[override]
-        return self[name] if name in self else default  # noqa: SIM401  # dict.get ignores __missing__
+    def get[Default](self, name: str, default: Default | None = None) -> Measurement | Default | None:  # type: ignore[override]
+        return self[name] if name in self else default  # dict.get ignores __missing__

@@ -112,7 +112,7 @@ class _FieldError(Exception):
 
 
 class _Functions(Functions):
-    """JMESPath's functions, with sums that are the same on every Python."""
+    """JMESPath's functions, with sums that are the same in any order."""
 
     @signature({"types": ["array-number"]})
     def _func_sum(self, numbers: list[float]) -> float:

@@ -60,7 +60,7 @@ class Draft:
     """Whether the application shares its Argo CD Application or Flux Kustomization with other applications."""
     is_divided: bool = False
     """Whether workloads of this application were split off into other applications."""
-    merged: list["Draft"] = field(default_factory=list)
+    merged: list[Draft] = field(default_factory=list)
     """The applications that `mkdocs.yml` merges into this one, as they were before the merge."""
     stated_name: str = ""
     version_image: str = ""
@@ -68,7 +68,7 @@ class Draft:
     environments: tuple[str, ...] = ()
     """The environments that deploy the application, such as `prod`, if a site built from Git alone shows several."""
     runs_nothing: bool = False
-    serves: "Draft | None" = None
+    serves: Draft | None = None
     """The application that it belongs to, if it runs nothing."""
     has_page: bool = True
     """False for a Flux Kustomization without workloads, which is no application even if it may run something."""
@@ -81,12 +81,12 @@ class Draft:
             self.bonds.update(declared.application.bonds)
             self.former += [(self.namespace, name) for name in declared.application.former_names]
 
-    def make_part(self, name: str, namespace: str) -> "Draft":
+    def make_part(self, name: str, namespace: str) -> Draft:
         """Return a new, empty application for objects that are split off from this one."""
         former = [(self.namespace, self.name), *self.former]
         return Draft(name, namespace, self.deployed_by, self.gitops, former=former, is_part=True)
 
-    def make_declared_part(self, declared: Declared) -> "Draft":
+    def make_declared_part(self, declared: Declared) -> Draft:
         """Return a new, empty application to split off from this one, named after its declaration in Git."""
         part = Draft(declared.application.name, declared.application.namespace, self.deployed_by, self.gitops)
         part.declare(declared)

@@ -10,12 +10,10 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import product
-from typing import TypeVar
 
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.model.applications import Application, list_with_apart
 
-_Named = TypeVar("_Named")
 Index = Mapping[str, list[Application]]
 """Applications by spelling."""
 
@@ -67,7 +65,7 @@ def list_readings(written: str, cluster: str) -> tuple[str, str]:
     return written, written.removeprefix(f"{cluster}/")
 
 
-def find_named(index: Mapping[str, list[_Named]], written: str, cluster: str = "") -> list[_Named]:
+def find_named[Named](index: Mapping[str, list[Named]], written: str, cluster: str = "") -> list[Named]:
     """Return what a spelling means in the index of one cluster."""
     return next((index[spelling] for spelling in list_readings(written, cluster) if spelling in index), [])
 

@@ -3,28 +3,24 @@
 A negative verdict, such as "no backup", needs every relevant object to be read: see `facts.gaps.find_gap`.
 """
 
-from typing import Generic, TypeAlias, TypeVar
-
 from kubefolio.facts.base import Missing
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.support.frozen import frozen
 
-T_co = TypeVar("T_co", covariant=True)
-
 
 @frozen
-class Shown(Generic[T_co]):
+class Shown[T]:
     """A verdict with the objects that prove it; with no objects if everything was read and nothing was found."""
 
-    value: T_co
+    value: T
     evidence: tuple[Reference, ...]
 
 
 @frozen
-class Stated(Generic[T_co]):
+class Stated[T]:
     """A verdict that rests on what the site's owner states in `mkdocs.yml`, not on evidence."""
 
-    value: T_co
+    value: T
     setting: str
     """The line of `mkdocs.yml` that states the verdict."""
 
@@ -38,4 +34,4 @@ class NotKnown:
     """The line of `mkdocs.yml` that would settle the verdict; empty if none does."""
 
 
-Verdict: TypeAlias = Shown[T_co] | Stated[T_co] | NotKnown
+type Verdict[T] = Shown[T] | Stated[T] | NotKnown

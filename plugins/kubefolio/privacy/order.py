@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from operator import attrgetter
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,7 +19,6 @@ from kubefolio.facts.repository import CommitHistory, DeclaredApplicationSet, Wa
 from kubefolio.facts.workloads import Workload
 from kubefolio.privacy.aliases import ALIAS
 
-_T = TypeVar("_T")
 _SORTED: dict[type, tuple[str, ...]] = {
     FactSet: ("groups", "roles", "identities", "idle_units", "forecast", *(name for name, _ in readings(FactSet()))),
     Reading: ("value",),
@@ -41,7 +40,7 @@ _SORTED: dict[type, tuple[str, ...]] = {
 _KEYS = (("namespace", "name"), ("name",), ("file", "line"), ("labels",), ("zone", "node"))
 
 
-def sort_by_alias(value: _T) -> _T:
+def sort_by_alias[T](value: T) -> T:
     """Return facts, or a part of them, with each list that has an alias sorted again."""
     if isinstance(value, Struct) and (fields := _SORTED.get(type(value))):
         return replace(value, **{field: sort_by_alias(getattr(value, field)) for field in fields})
@@ -51,7 +50,7 @@ def sort_by_alias(value: _T) -> _T:
     key = _choose_key(items[0])
     if key and ALIAS.search(str(list(map(key, items)))):
         items.sort(key=key)
-    return cast("_T", tuple(items))
+    return cast("T", tuple(items))
 
 
 def _choose_key(fact: object) -> Callable[[Any], Any] | None:

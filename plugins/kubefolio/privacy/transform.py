@@ -5,15 +5,13 @@ from collections.abc import Callable, Mapping
 from dataclasses import field
 from functools import cache
 from operator import call, is_
-from typing import Annotated, Any, Literal, NewType, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, Literal, NewType, Union, get_args, get_origin, get_type_hints
 
 import msgspec
 
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.editions import Mark
 from kubefolio.support.frozen import frozen
-
-M = TypeVar("M")
 
 Step = Callable[[Any], Any]
 """Returns a value's replacement, or the same object if nothing changes."""
@@ -93,7 +91,7 @@ def fields_of_type(kind: type[msgspec.Struct]) -> tuple[tuple[str, Any], ...]:
     return tuple((name, hints[name]) for name in kind.__struct_fields__)
 
 
-def unwrap(hint: Any, mark: M) -> tuple[Any, Mark | M]:  # noqa: ANN401  # any type
+def unwrap[M](hint: Any, mark: M) -> tuple[Any, Mark | M]:  # noqa: ANN401  # any type
     """Return a type without its mark, and the mark."""
     if get_origin(hint) is not Annotated:
         return hint, mark
@@ -140,7 +138,7 @@ def _each(step: Step | None) -> Step | None:
         if not values:
             return values
         changed = tuple(map(step, values))
-        return values if all(map(is_, changed, values)) else changed
+        return values if all(map(is_, changed, values, strict=True)) else changed
 
     return each
 
@@ -149,7 +147,7 @@ def _parts(steps: tuple[Step | None, ...]) -> Step | None:
     each_step = [step or (lambda value: value) for step in steps]
 
     def parts(values: tuple[Any, ...]) -> tuple[Any, ...]:
-        changed = tuple(map(call, each_step, values))
+        changed = tuple(map(call, each_step, values, strict=True))
         return values if changed == values else changed
 
     return parts if any(steps) else None

@@ -113,6 +113,6 @@ def _read_index(file: Path, folder: str, links: FileLinks) -> object:
         for entry in index["docs"] if "docs" in index else index["items"]:
             address = links.rewrite_address(folder, f"./{entry['location']}")
             entry["location"] = address.removeprefix("./")
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return None
     return index

@@ -84,7 +84,7 @@ def add_generation(into: Path) -> Iterator[Path]:
 @contextmanager
 def _new_folder(parent: Path, prefix: str) -> Iterator[Path]:
     """Yield a new folder, which is removed if the block fails. Git ignores it, in case the process is killed."""
-    folder = parent / Path(tempfile.mkdtemp(prefix=prefix, dir=parent)).name  # Python 3.12 drops a `..` from the path
+    folder = parent / Path(tempfile.mkdtemp(prefix=prefix, dir=parent)).name  # mkdtemp drops a `..` from the path
     try:
         ignore_folder(folder)
         yield folder

@@ -74,10 +74,9 @@ def restore_site(volume: Path, source: Path, into: Path) -> None:
         if archive is None:
             return
         with add_generation(into) as site, tarfile.open(archive) as tar:
-            tar.extraction_filter = getattr(tarfile, "data_filter", None)  # since Python 3.11.4
-            tar.extractall(site.parent)  # noqa: S202  # filtered
+            tar.extractall(site.parent, filter="data")
             (site.parent / _RESTORED).write_text(archive.name, "utf-8")
-    except (OSError, EOFError, tarfile.TarError, zlib.error):
+    except OSError, EOFError, tarfile.TarError, zlib.error:
         sys.stderr.write(f"{volume}: the last site can't be unpacked, so visitors wait for the first build.\n")
     else:
         sys.stderr.write("Serving the last published site until the first build is done.\n")

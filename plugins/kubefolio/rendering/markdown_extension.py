@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, TypeVar
+from typing import Any
 from xml.etree.ElementTree import Element
 
 from markdown import Extension, Markdown
@@ -47,8 +47,6 @@ from kubefolio.support.errors import PageError
 from kubefolio.support.language import use_language
 from kubefolio.support.owner_file import suggest
 from kubefolio.support.problems import Place, Problem, Severity
-
-T = TypeVar("T")
 
 _OURS = re.compile(r'class="kf-(?!left|center|right|word"|prompt")')
 _OPENS = re.compile(r"<(?:div|section|header)\b")
@@ -193,7 +191,7 @@ class Prose:
         return f"{above}{head}{heading}{rest}{below}"
 
 
-def find(known: Mapping[str, T], name: str, kind: str, hint: str) -> T:
+def find[T](known: Mapping[str, T], name: str, kind: str, hint: str) -> T:
     """Return a claim or a measurement by name."""
     if name in known:
         return known[name]

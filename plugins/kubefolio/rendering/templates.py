@@ -54,7 +54,7 @@ def _read_installed() -> dict[str, str]:
     try:
         file = metadata.distribution("kubefolio").locate_file(FILE)
         return msgspec.json.decode(Path(str(file)).read_bytes(), type=dict[str, str])
-    except (metadata.PackageNotFoundError, OSError, msgspec.MsgspecError):
+    except metadata.PackageNotFoundError, OSError, msgspec.MsgspecError:
         return {}
 
 

@@ -38,7 +38,7 @@ class KindTally:
             self.rows.append(row)
         self._trim()
 
-    def add_tally(self, other: "KindTally") -> None:
+    def add_tally(self, other: KindTally) -> None:
         """Add the objects of another namespace."""
         self.count += other.count
         self.with_condition += other.with_condition

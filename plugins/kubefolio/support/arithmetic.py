@@ -1,19 +1,13 @@
-"""Arithmetic whose result doesn't depend on the version of Python."""
+"""Arithmetic whose result doesn't depend on the order of the numbers."""
 
 from collections.abc import Iterable
 from math import fsum, isfinite
-from typing import TypeVar
-
-_Number = TypeVar("_Number", int, float)
 
 
-def exact_sum(numbers: Iterable[_Number]) -> _Number:
-    """Return the sum, correctly rounded and so the same in any order. Integers give an integer.
-
-    `sum` rounds each step on Python 3.11, and compensates for that on later versions.
-    """
+def exact_sum[Number: (int, float)](numbers: Iterable[Number]) -> Number:
+    """Return the sum, correctly rounded and so the same in any order. Integers give an integer."""
     terms = list(numbers)
-    total = sum(terms)  # type: ignore[misc]  # only for what `fsum` would convert or refuse
+    total = sum(terms)  # only for what `fsum` would convert or refuse
     if isinstance(total, int) or not isfinite(total):
         return total
     return fsum(terms)

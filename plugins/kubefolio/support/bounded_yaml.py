@@ -26,7 +26,7 @@ class Size:
     characters: int = 0
     depth: int = 0
 
-    def add_item(self, item: "Size") -> None:
+    def add_item(self, item: Size) -> None:
         """Count an item of this list or mapping."""
         self.values += item.values
         self.characters += item.characters
@@ -84,7 +84,7 @@ def check_limits(text: str) -> None:
         _measure(yaml.parse(text, yaml.CSafeLoader))
     except YamlLimitError:
         raise
-    except (yaml.YAMLError, ValueError):
+    except yaml.YAMLError, ValueError:
         # The slower parser accepts a little more than libyaml, and has better messages.
         with suppress(ValueError, OverflowError):
             _measure(yaml.parse(text, yaml.SafeLoader))

@@ -9,14 +9,12 @@ from contextlib import contextmanager, suppress
 from functools import cache, lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, TypeVar, TypeVarTuple, get_type_hints
+from typing import Any, get_type_hints
 
 import msgspec
 
 from kubefolio.support.files import cache_folder, list_package_files, write_whole
 
-_T = TypeVar("_T")
-_Arguments = TypeVarTuple("_Arguments")
 _SEAL_BYTES = sha256().digest_size
 _OTHERS_MAY_WRITE = 0o022
 _CANT_ENCODE = (TypeError, UnicodeError, OverflowError)
@@ -78,7 +76,7 @@ class Results:
         self._kept = msgspec.msgpack.decode(data, type=dict[bytes, bytes]) if data else {}
         self._used: dict[bytes, bytes] = {}
 
-    def recall(self, function: Callable[[*_Arguments], _T], *arguments: *_Arguments) -> _T:
+    def recall[*Arguments, T](self, function: Callable[[*Arguments], T], *arguments: *Arguments) -> T:
         """Return what a function returns for these arguments. An object among them stands for its attributes."""
         if self._path is None:
             return function(*arguments)
@@ -86,7 +84,7 @@ class Results:
             key = sha256(msgspec.msgpack.encode((function.__name__, arguments), enc_hook=_spell_out)).digest()
         except _CANT_ENCODE:
             return function(*arguments)
-        decode: Callable[[bytes], _T] = _build_decoder(function).decode
+        decode: Callable[[bytes], T] = _build_decoder(function).decode
         if known := self._used.get(key) or self._kept.get(key):
             self._used[key] = known
             return decode(known)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping
 from datetime import date
 from functools import cache
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 import msgspec
 import yaml
@@ -20,8 +20,6 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.spelling import read_date, read_number, spell_duration, suggest, tidy
 from kubefolio.support.text import Mistake, TextError
 from kubefolio.support.yaml_nodes import child, construct, explain_comma, find_key, line_of
-
-T = TypeVar("T")
 
 _BOOLEANS = dict.fromkeys(("true", "yes", "on", "1"), True) | dict.fromkeys(("false", "no", "off", "0"), False)
 _NUMBER_TAGS = ("tag:yaml.org,2002:int", "tag:yaml.org,2002:float")
@@ -44,7 +42,7 @@ def checked_by(check: Callable[[str], str]) -> msgspec.Meta:
 Duration = Annotated[str, checked_by(spell_duration), msgspec.Meta(examples=["24h"])]
 
 
-def convert(value: object, kind: type[T], node: yaml.Node | None = None, name: str = "") -> T:
+def convert[T](value: object, kind: type[T], node: yaml.Node | None = None, name: str = "") -> T:
     """Return a value as this type, or raise a TextError with all mistakes. `node` is where it was typed."""
     converter = _Converter()
     converted: T = converter.read(value, _inspect(kind), _Place(name, node, line_of(node)))

@@ -119,5 +119,5 @@ def read_if_there(file: Path) -> bytes | None:
     """Return the content of a file; None if it can't be read."""
     try:
         return file.read_bytes()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None

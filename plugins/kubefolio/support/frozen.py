@@ -2,13 +2,11 @@
 
 from dataclasses import dataclass, field, fields
 from operator import attrgetter
-from typing import Any, TypeVar, dataclass_transform
-
-_T = TypeVar("_T")
+from typing import Any, dataclass_transform
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(field,))
-def frozen(cls: type[_T]) -> type[_T]:
+def frozen[T](cls: type[T]) -> type[T]:
     """Make a class a frozen dataclass. Compiling the three methods below for each class would slow a build by 4%."""
     record: Any = dataclass(frozen=True, repr=False, eq=False)(cls)
     get_compared = attrgetter("__class__", *(part.name for part in fields(record) if part.compare))

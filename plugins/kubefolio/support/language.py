@@ -108,7 +108,7 @@ def name_of(code: str) -> str:
     """Return a language's own name, such as `Español`; the code itself if it's unknown."""
     try:
         display_name = Locale.parse(code.replace("-", "_")).display_name
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         return code
     return display_name[:1].upper() + display_name[1:] if display_name else code
 

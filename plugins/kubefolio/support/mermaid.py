@@ -47,6 +47,6 @@ def is_our_copy(file: Path) -> bool:
             data = gzip.decompress(data)
         elif file.suffix == ".br":
             data = brotli.decompress(data)
-    except (OSError, EOFError, zlib.error, brotli.error):
+    except OSError, EOFError, zlib.error, brotli.error:
         return False
     return data == read_mermaid()[LIBRARY]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
-from typing import Generic, TypeVar
 
 import msgspec
 import yaml
@@ -28,13 +27,12 @@ __all__ = [
     "suggest",
 ]
 
-T = TypeVar("T", bound=msgspec.Struct)
 
 _STEP = re.compile(r"\.([^.\[`]+)|\[(\d+)\]")
 
 
 @frozen
-class OwnerFile(Generic[T]):
+class OwnerFile[T: msgspec.Struct]:
     """The content of a file, with its YAML nodes for line numbers."""
 
     path: Path
@@ -46,7 +44,7 @@ class OwnerFile(Generic[T]):
         return error_at(self.path, find_node(self.root, where), what)
 
 
-def read_owner_file(path: Path, kind: type[T]) -> OwnerFile[T]:
+def read_owner_file[T: msgspec.Struct](path: Path, kind: type[T]) -> OwnerFile[T]:
     """Read a YAML file into a struct that forbids unknown fields; an empty file gives the defaults."""
     root = compose(path)
     if root is None:

@@ -4,9 +4,7 @@ import time
 from collections.abc import Callable, Collection, Iterator
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
-from typing import TypeVar
 
-T = TypeVar("T")
 Listener = Callable[[str], None]
 Progress = Callable[[str], None]
 """Called with the name of each resource that has been read."""
@@ -95,7 +93,7 @@ class Ticker:
             report_progress(f"{self._step}, {now - self._started_at:.0f} s")
 
 
-def track(step: str, items: Collection[T]) -> Iterator[T]:
+def track[T](step: str, items: Collection[T]) -> Iterator[T]:
     """Yield the items, and report each new percentage."""
     reported = None
     for index, item in enumerate(items):

@@ -111,7 +111,7 @@ def read_date(text: str) -> date:
 
 
 def _read_iso(text: str) -> datetime:
-    """Parse ISO 8601 without the hour 24, which only Python 3.14 and later accept."""
+    """Parse ISO 8601 without the hour 24, which would give the day after the one that's written."""
     if re.search(r"\d[Tt ]24", text):
         raise ValueError(text)
     return datetime.fromisoformat(text)

@@ -9,12 +9,10 @@ from contextvars import ContextVar
 from functools import partial
 from queue import SimpleQueue
 from threading import Event, Thread
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from kubefolio.support.progress import Wait, report_progress
 
-_Result = TypeVar("_Result")
-_Arguments = ParamSpec("_Arguments")
 _WAKE_S = 0.1
 _CLEAN_UP_S = 0.5
 """How long stopped tasks get to finish a file that they're writing."""
@@ -32,11 +30,11 @@ class Pool(Executor):
         self._tasks = SimpleQueue[tuple[Future[Any], Callable[[], object]] | None]()
         self._stopped = Event()
 
-    def submit(
-        self, task: Callable[_Arguments, _Result], /, *args: _Arguments.args, **kwargs: _Arguments.kwargs
-    ) -> Future[_Result]:
+    def submit[**Arguments, Result](
+        self, task: Callable[Arguments, Result], /, *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Future[Result]:
         """Add a task, and return its future."""
-        future = Future[_Result]()
+        future = Future[Result]()
         self._tasks.put((future, partial(task, *args, **kwargs)))
         if len(self._threads) < self._workers:
             self._threads.append(Thread(target=self._work, daemon=True))
@@ -79,7 +77,7 @@ def end_if_stopped() -> None:
         raise CancelledError
 
 
-def gather(step: str, tasks: Iterable[Future[_Result]]) -> list[_Result]:
+def gather[Result](step: str, tasks: Iterable[Future[Result]]) -> list[Result]:
     """Return the results of tasks in their order. Meanwhile, report how many have ended, and the time."""
     futures = list(tasks)
     pending = set(futures)
@@ -95,7 +93,7 @@ def gather(step: str, tasks: Iterable[Future[_Result]]) -> list[_Result]:
     return [future.result() for future in futures]
 
 
-def wait_for(step: str, task: Callable[[], _Result]) -> _Result:
+def wait_for[Result](step: str, task: Callable[[], Result]) -> Result:
     """Return the result of one task. Meanwhile, report how long it has taken."""
     with Pool(1) as pool:
         return gather(step, [pool.submit(task)])[0]

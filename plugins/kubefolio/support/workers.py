@@ -6,13 +6,9 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import active_children, get_context, parent_process
 from threading import Thread
-from typing import TypeVar
-
-_Share = TypeVar("_Share")
-_Result = TypeVar("_Result")
 
 
-def map_in_workers(work: Callable[[_Share], _Result], shares: Sequence[_Share]) -> list[_Result]:
+def map_in_workers[Share, Result](work: Callable[[Share], Result], shares: Sequence[Share]) -> list[Result]:
     """Return the result for each share of the work, from a process of its own.
 
     Raises:

@@ -30,7 +30,7 @@ text = "Lato"
 code = "Fira Code"
 """
 _DOCKERFILE = """\
-FROM python:3.13-slim AS pages
+FROM python:3.15-slim AS pages
 WORKDIR /notes
 COPY requirements.txt .
 RUN pip install -r requirements.txt

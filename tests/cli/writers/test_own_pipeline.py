@@ -69,7 +69,7 @@ def test_the_workflow_builds_the_site_and_only_that_step_gets_the_key(follow):
     follow()
     checkout, python, install, build, image = load(WORKFLOW)["jobs"]["publish"]["steps"]
     assert checkout["with"] == {"fetch-depth": 0}
-    assert python["with"] == {"python-version": "3.13"}
+    assert python["with"] == {"python-version": "3.15"}
     assert install == {"run": "\n".join(INSTALL) + "\n"}
     assert build == {"run": BUILD, "env": {KEY: SECRET, "KUBEFOLIO_EDITION": "public"}}
     assert list(image) == ["run"]
@@ -255,14 +255,14 @@ def test_a_private_page_in_an_earlier_commit_still_needs_a_private_repository():
     ("file", "text", "python"),
     [
         (".python-version", "3.14.2\n", "3.14"),
-        (".python-version", "# for uv\n3.12\n", "3.12"),
+        (".python-version", "# for uv\n3.14\n", "3.14"),
         ("pyproject.toml", '[project]\nrequires-python = "==3.14.2"', "3.14"),
-        (".python-version", "3.9\n", "3.13"),
-        (".python-version", "system\n", "3.13"),
-        ("pyproject.toml", '[project]\nrequires-python = ">=3.14.1"', "3.14"),
-        ("pyproject.toml", '[project]\nrequires-python = ">=3.9"', "3.13"),
-        ("pyproject.toml", '[project]\nrequires-python = "~=3.12.0"', "3.12"),
-        ("pyproject.toml", "[project]\nrequires-python = 3", "3.13"),
+        (".python-version", "3.13\n", "3.15"),
+        (".python-version", "system\n", "3.15"),
+        ("pyproject.toml", '[project]\nrequires-python = ">=3.14.1,<3.15"', "3.14"),
+        ("pyproject.toml", '[project]\nrequires-python = ">=3.9"', "3.15"),
+        ("pyproject.toml", '[project]\nrequires-python = "~=3.12.0"', "3.15"),
+        ("pyproject.toml", "[project]\nrequires-python = 3", "3.15"),
     ],
 )
 def test_ci_gets_the_owners_python_if_kubefolio_runs_on_it(follow, file, text, python):

@@ -173,7 +173,6 @@ FEATURES = {
     "print-site": Feature(
         [("print_page/index.html", _text("p", "in the cellar")), ("print_page/index.html", ".kf-apps")],
         {"plugins": ["print-site"]},
-        script=("print_page/index.html", "sha256-*"),
     ),
     "mermaid2": Feature(
         [("flow/index.html", "div.mermaid")],

@@ -35,7 +35,7 @@ def _rename(part, pattern, lab):
 
 def _rename_nodes(lab):
     patterns = ("zinnia{}", "yarrow{}", "aster{}")
-    return lab, replace(lab, nodes=tuple(map(find_namesake, lab.nodes, patterns)))
+    return lab, replace(lab, nodes=tuple(map(find_namesake, lab.nodes, patterns, strict=False)))
 
 
 _DETAILS = {"time_zone": "Europe/Madrid", "certified_host": f"one.{DOMAIN}"}

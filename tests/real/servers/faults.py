@@ -10,7 +10,7 @@ import re
 import threading
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 _REASONS = {403: "Forbidden", 404: "NotFound", 410: "Expired", 429: "TooManyRequests", 503: "ServiceUnavailable"}
 _PIECES_PER_S = 20
@@ -55,7 +55,7 @@ class Wire(Protocol):
         """Wait; tell whether the server goes on (it does not while it is being stopped)."""
 
 
-Fault: TypeAlias = Callable[[Wire, Callable[[], Answer]], None]
+type Fault = Callable[[Wire, Callable[[], Answer]], None]
 
 
 def reply(answer: Answer) -> Fault:

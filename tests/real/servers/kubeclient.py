@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 import urllib3
 
@@ -18,7 +18,7 @@ from tests.real.servers.errors import ApiError, ServerFailed
 from tests.real.servers.kubeconfig import write_kubeconfig
 from tests.real.servers.loading import load
 
-KubeObject: TypeAlias = Mapping[str, Any]
+type KubeObject = Mapping[str, Any]
 """An object as its manifest: apiVersion, kind, metadata, …"""
 
 ADMIN_TOKEN = "kubefolio-test-admin"

@@ -6,17 +6,13 @@ import json
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from tests.real.servers.errors import ApiError, ServerFailed
 
 _NOT_FOUND, _CONFLICT = 404, 409
 _FROM_ANOTHER_SERVER = ("resourceVersion", "uid", "selfLink", "managedFields")
 """Fields of metadata that belong to the server an object was read from; a server refuses or replaces them."""
-
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 class Raw(Protocol):
@@ -63,7 +59,7 @@ def load(raw: Raw, objects: Iterable[Mapping[str, Any]], workers: int) -> int:
     return sum(sum(in_parallel(lambda pair: _store(raw, *pair), stage, workers)) for stage in stages)
 
 
-def in_parallel(work: Callable[[T], R], items: Iterable[T], workers: int) -> list[R]:
+def in_parallel[T, R](work: Callable[[T], R], items: Iterable[T], workers: int) -> list[R]:
     """Call `work` on every item in parallel; stop at the first error, and raise it."""
     with ThreadPoolExecutor(workers) as pool:
         futures = [pool.submit(work, item) for item in items]

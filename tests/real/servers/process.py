@@ -112,7 +112,7 @@ def answers(url: str, *, ca_file: Path | None = None) -> bool:
     with urllib3.PoolManager(ca_certs=str(ca_file) if ca_file else None, retries=False, timeout=2.0) as pool:
         try:
             return pool.request("GET", url).status == 200
-        except (urllib3.exceptions.HTTPError, OSError):
+        except urllib3.exceptions.HTTPError, OSError:
             return False
 
 

@@ -157,7 +157,7 @@ class CommitReader:
             return ""
         try:
             config = tomllib.loads(text) if file.endswith(".toml") else parse_config(text)
-        except (TextError, tomllib.TOMLDecodeError):  # that commit couldn't be built
+        except TextError, tomllib.TOMLDecodeError:  # that commit couldn't be built
             return ""
         return "\n".join(find_values(config, OPTION))
 

@@ -82,7 +82,7 @@ def _read_requested_versions() -> dict[str, str]:
     try:
         receipt = tomllib.loads(Path(sys.prefix, "uv-receipt.toml").read_text("utf-8"))
         return {entry["name"]: entry.get("specifier", "") for entry in receipt["tool"]["requirements"]}
-    except (OSError, ValueError, KeyError, TypeError):  # uvx has no receipt, and its form isn't documented
+    except OSError, ValueError, KeyError, TypeError:  # uvx has no receipt, and its form isn't documented
         return {}
 
 

@@ -180,7 +180,7 @@ class LastData:
         facts = complete_from(live, self._list_files(self._sources_key), report, accepts_loss=accepts_loss)
         try:
             self._save(facts, file)
-        except (SnapshotError, OSError):
+        except SnapshotError, OSError:
             text = f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written"
             report([Problem(Severity.ADVICE, text)])
         # A `build --into` that isn't strict saves in a separate folder.
@@ -332,7 +332,7 @@ def _read_outline(file: Path) -> FactSet | None:
     """Return a file's facts, with only the names of pods and Deployments for speed; None if missing or damaged."""
     try:
         return decode_snapshot(file.read_bytes(), str(file), Outline)
-    except (SnapshotError, OSError):
+    except SnapshotError, OSError:
         return None
 
 

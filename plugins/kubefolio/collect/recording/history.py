@@ -102,7 +102,7 @@ def _read_file(path: Path) -> bytes:
                 f"{path}: is larger than {MAX_HISTORY_BYTES // 1024**2} MiB. Move it away to start a new one"
             )
         return path.read_bytes() if stat.S_ISREG(status.st_mode) else b""
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return b""
     except OSError as error:
         raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error

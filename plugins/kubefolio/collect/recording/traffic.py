@@ -19,7 +19,7 @@ def read_kept_traffic(settings: CollectingOptions, cluster: FactSet) -> Traffic:
     """Return the traffic of the last private collection; nothing if it wasn't kept, or is damaged."""
     try:
         return msgspec.json.decode(_locate(settings, cluster).read_bytes(), type=Traffic)
-    except (OSError, ValueError, msgspec.MsgspecError):
+    except OSError, ValueError, msgspec.MsgspecError:
         return NO_TRAFFIC
 
 

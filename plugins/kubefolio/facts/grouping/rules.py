@@ -13,7 +13,6 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
-from typing import TypeVar
 
 from kubefolio.facts.grouping.family import Family, list_mains, unite
 from kubefolio.facts.grouping.members import Bond, Group, Member, MemberKey, is_telling
@@ -31,8 +30,6 @@ from kubefolio.facts.kinship import (
     name_folder,
 )
 from kubefolio.facts.software import find_known
-
-_T = TypeVar("_T")
 
 _FRONTS = ("server", "web", "app", "frontend")
 """`notes-server` makes `notes-sync` a part of `notes`."""
@@ -89,7 +86,7 @@ def split_off(members: Iterable[MemberKey], names: Sequence[str]) -> list[Group]
     return [Group(name, keys[0].namespace, tuple(keys), ("stated",)) for name, keys in matches.items() if name]
 
 
-def _index(items: Iterable[_T], read_key: Callable[[_T], str]) -> dict[str, list[_T]]:
+def _index[T](items: Iterable[T], read_key: Callable[[T], str]) -> dict[str, list[T]]:
     index = defaultdict(list)
     for item in items:
         index[read_key(item)].append(item)

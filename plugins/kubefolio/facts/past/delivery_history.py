@@ -13,7 +13,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
-from typing import TypeVar
 
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
@@ -23,7 +22,6 @@ from kubefolio.facts.past.history import Values
 WINDOW = timedelta(days=30)
 _DEFAULT_LIMITS = {"Application": 10, "Kustomization": 5, "HelmRelease": 2}
 """The length from which a history may have lost entries, for those that aren't numbered."""
-_Entry = TypeVar("_Entry", int, str)
 
 
 def _write(*times: datetime) -> str:
@@ -46,7 +44,7 @@ def read_events(record: Values, kind: str, since: datetime) -> Iterator[tuple[da
             yield from [(times[0], times[-1])] * (value if isinstance(value, int) else 1)
 
 
-def merge_deployments(key: str, earlier: _Entry, later: _Entry) -> _Entry:
+def merge_deployments[Entry: (int, str)](key: str, earlier: Entry, later: Entry) -> Entry:
     """Return, of two computers' entries, the first time at which a failure was seen, else the higher one."""
     return min(earlier, later) if key.startswith("failed") else max(earlier, later)
 

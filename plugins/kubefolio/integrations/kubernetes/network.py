@@ -9,7 +9,7 @@ from kubefolio.facts.routing import RoutePath, RouteRule
 from kubefolio.integrations import aws_load_balancer, cilium, external_dns, ingress_nginx, tailscale, traefik
 from kubefolio.integrations.shared.addresses import classify_clients, split_list
 from kubefolio.integrations.shared.common import LABELS, SCRAPE, Kind, default, is_true
-from kubefolio.integrations.shared.decode import Text, Wire, constant, convert
+from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant, convert
 from kubefolio.integrations.shared.routes import (
     ADDRESS_ANNOTATIONS,
     NAMESPACE,
@@ -228,7 +228,7 @@ _RULES = (NAMESPACE, "spec.rules[]", "spec.defaultBackend.service")
 _CLASS = ("spec.ingressClassName", "metadata.annotations[kubernetes.io/ingress.class]")
 _TAILNET = ("spec.ingressClassName", "spec.tls", _STATUS_HOSTS)
 _CLIENTS = (*_CLASS, *aws_load_balancer.CLIENT_PATHS, *ingress_nginx.CLIENT_PATHS)
-_INGRESS = ROUTE | {
+_INGRESS: dict[str, str | Conversion] = ROUTE | {
     "hosts": convert(_read_hosts, "spec.rules[]", *_TAILNET),
     "parents": convert(either, *_CLASS),
     "backends": convert(_read_backends, *_RULES),

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable
-from ipaddress import collapse_addresses, ip_address, ip_network
+from ipaddress import IPv4Network, collapse_addresses, ip_address, ip_network
 
 from kubefolio.facts.exposure import Backend, Clients, Zone
 from kubefolio.integrations.shared.decode import Text
@@ -64,7 +64,7 @@ def classify_clients(ranges: Iterable[str]) -> Clients:
         networks = [ip_network(text.strip(), strict=False) for text in ranges]
     except ValueError:
         return "listed"
-    joined = collapse_addresses(network for network in networks if network.version == 4)  # noqa: PLR2004
+    joined = collapse_addresses(network for network in networks if isinstance(network, IPv4Network))
     if not networks or any(network.prefixlen == 0 for network in (*networks, *joined)):
         return "any"
     for network in networks:

@@ -138,14 +138,14 @@ class Shape:
         except AttributeError:
             return [self.parse(wire) for wire in wires]
         if self._fact.__match_args__ == tuple(self._fields):  # none needs its keyword
-            return list(map(self._fact, *columns))
+            return list(map(self._fact, *columns, strict=True))
         return [self._fact(**dict(zip(self._fields, row, strict=True))) for row in zip(*columns, strict=True)]
 
 
 def _find_changes(wires: Sequence[Any], attribute: str) -> list[int]:
     """Return the positions of the objects in which an attribute differs from the object before."""
     values = list(map(attrgetter(attribute), wires))
-    return list(compress(count(1), map(ne, values, values[1:])))
+    return list(compress(count(1), map(ne, values, values[1:], strict=False)))
 
 
 def reader(path: str, kind: Any) -> tuple[Any, Callable[[Any], list[Any]]]:  # noqa: ANN401

@@ -81,7 +81,7 @@ class Attachment:
     """The numbers of a Gateway's ports that serve it: those with TLS, if any has that."""
     needs_idle_backends: bool = False
     """Whether the controller drops the rule for any Service without endpoints, whatever its weight."""
-    refusals: tuple["Detachment", ...] = ()
+    refusals: tuple[Detachment, ...] = ()
     """The faults for which other entry points drop the same rule."""
 
 

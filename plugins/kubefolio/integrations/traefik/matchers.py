@@ -54,7 +54,7 @@ def parse_match(rule: str) -> Match | None:
         return None
     try:
         alternatives = parser.read_any()
-    except (ValueError, IndexError, RecursionError):
+    except ValueError, IndexError, RecursionError:
         return None
     return None if parser.tokens else Match(sorted(alternatives), parser.invalid_in)
 

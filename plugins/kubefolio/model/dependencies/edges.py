@@ -1,7 +1,7 @@
 """The types of the dependency graph: an edge, its kind, its reason and its target."""
 
 from collections.abc import Container
-from typing import Literal, TypeAlias, get_args
+from typing import Literal, get_args
 
 from kubefolio.facts.dependencies import Rule
 from kubefolio.facts.factset import FactSet
@@ -12,7 +12,7 @@ from kubefolio.support.frozen import frozen
 
 Kind = Literal["database", "cache", "sign-in", "application", "storage", "gateway"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
-Reason: TypeAlias = Rule | Literal["volume", "tunnel", "repository", "stated"]
+type Reason = Rule | Literal["volume", "tunnel", "repository", "stated"]
 Source = Literal["cluster", "git", "owner"]
 
 
@@ -29,7 +29,7 @@ class Resource:
         return self.name
 
 
-Target: TypeAlias = Application | Resource
+type Target = Application | Resource
 
 
 @frozen

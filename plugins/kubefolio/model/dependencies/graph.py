@@ -2,12 +2,9 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def list_components(needs: Mapping[T, Collection[T]]) -> list[list[T]]:
+def list_components[T](needs: Mapping[T, Collection[T]]) -> list[list[T]]:
     """Return a graph's strongly connected components, dependencies first (Kosaraju's algorithm)."""
     needed_by = defaultdict[T, list[T]](list)
     for node, targets in needs.items():
@@ -21,7 +18,7 @@ def list_components(needs: Mapping[T, Collection[T]]) -> list[list[T]]:
     return [list(_walk(node, needs, assigned)) for node in reversed(finished) if node not in assigned]
 
 
-def _walk(start: T, edges: Mapping[T, Collection[T]], visited: set[T]) -> Iterator[T]:
+def _walk[T](start: T, edges: Mapping[T, Collection[T]], visited: set[T]) -> Iterator[T]:
     """Yield the unvisited nodes that `start` reaches, in post-order, without recursion so that chains can be long."""
     if start in visited:
         return

@@ -98,7 +98,7 @@ def find_pod_outcomes(facts: FactSet) -> tuple[PodOutcomes, PodOutcomes]:
 
 
 @once
-def index_cluster(facts: FactSet) -> "IndexedCluster":
+def index_cluster(facts: FactSet) -> IndexedCluster:
     """Return the cluster indexed for simulating failures. It needs unredacted facts."""
     return IndexedCluster(facts)
 

@@ -134,7 +134,7 @@ class NodeIndex:
 def _passes_limit(value: str, rule: Requirement) -> bool:
     try:
         difference = int(value) - int(rule.values[0])
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         return False
     return difference > 0 if rule.operator == "Gt" else difference < 0
 

@@ -95,14 +95,14 @@ def find_drafts(facts: FactSet, kind: NamedKind) -> dict[tuple[str, str], Draft 
 
 
 @once
-def _finish_grouping(facts: FactSet) -> "_Grouping":
+def _finish_grouping(facts: FactSet) -> _Grouping:
     grouping = _start(facts, index_declared(facts))
     grouping.collect()
     grouping.add_custom(facts.named_kinds)
     return grouping
 
 
-def _start(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> "_Grouping":
+def _start(facts: FactSet, declared: Mapping[tuple[str, str], Declared]) -> _Grouping:
     delivered = permitted(*(getattr(facts, name) for name in APPLICATION_FIELDS))
     kinds = [getattr(facts, name) for name in WORKLOAD_FIELDS]
     try:

@@ -131,7 +131,7 @@ class Units:
             if release and is_other_release and self._may_run(release):
                 yield release
 
-    def _apply_rules(self, division: "_Division", keys: Sequence[Key], name: str, *, is_step: bool) -> list[Draft]:
+    def _apply_rules(self, division: _Division, keys: Sequence[Key], name: str, *, is_step: bool) -> list[Draft]:
         """Assign these objects to applications by the grouping rules, and return the applications that this creates."""
         if not keys:
             return []

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.named_kinds import NamedKind
@@ -15,15 +15,12 @@ class _Entry(Protocol):
     def subject(self) -> Subject: ...
 
 
-_E = TypeVar("_E", bound=_Entry)
-
-
-class Column(NamedTuple, Generic[_E]):
+class Column[E: _Entry](NamedTuple):
     """A column: its name in blocks and markers, its title in English, and the lines of its cell for an entry."""
 
     key: str
     title: str
-    read: Callable[[_E], Iterable[Line]]
+    read: Callable[[E], Iterable[Line]]
     audience: Audience = "public"
     is_essential: bool = False
     """Whether a row is hidden if all that this cell says is hidden."""
@@ -32,7 +29,7 @@ class Column(NamedTuple, Generic[_E]):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Listing(Generic[_E]):
+class Listing[E: _Entry]:
     """A list. Its texts are in English, and its first column names the row."""
 
     key: str
@@ -42,8 +39,8 @@ class Listing(Generic[_E]):
     """A sentence on what a snapshot from before the lists lacks."""
     fields: tuple[str, ...]
     """The fields of FactSet without which rows or cells may be missing."""
-    list_entries: Callable[[Scope], Iterable[_E]]
-    columns: tuple[Column[_E], ...]
+    list_entries: Callable[[Scope], Iterable[E]]
+    columns: tuple[Column[E], ...]
     file_audience: Audience = "public"
     list_unread: Callable[[FactSet], Iterable[Gap]] = lambda _facts: ()
     """Yields the kinds that would have rows here, and that kubefolio never reads."""

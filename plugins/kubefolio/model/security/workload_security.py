@@ -6,7 +6,7 @@ If an answer depends on something that wasn't read, methods raise NotReadError.
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from kubefolio.facts.base import Missing, NotReadError
 from kubefolio.facts.cluster import Namespace
@@ -34,8 +34,6 @@ from kubefolio.model.system_namespaces import name_of_default_namespace
 __all__ = ["NO_OPERATOR", "Direction", "Encryption", "Isolation", "NetworkRule", "Protection", "list_policies"]
 
 NO_OPERATOR = Missing("without the Prometheus operator, scrape targets aren't visible", "undecidable")
-
-T = TypeVar("T", bound=LimitRange | Quota)
 
 
 class Protection:
@@ -137,7 +135,7 @@ class Protection:
         return index_policies(self._facts)
 
 
-def _by_namespace(items: Iterable[T]) -> Mapping[str, list[T]]:
+def _by_namespace[T: LimitRange | Quota](items: Iterable[T]) -> Mapping[str, list[T]]:
     index: dict[str, list[T]] = defaultdict(list)
     for item in items:
         index[item.namespace].append(item)

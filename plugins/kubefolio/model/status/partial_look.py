@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import TypeVar
 
 from kubefolio.facts.base import Cause, Missing, Reading
 from kubefolio.facts.delivery import GitopsApplication
@@ -20,13 +19,13 @@ from kubefolio.model.status.drift import Comparison
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.model.version import Version
 
-T = TypeVar("T", Version, Comparison)
-
 _TOLERATED: set[Cause] = {*NEWER_KINDS, "not-configured"}  # Git alone gives versions, too
 _WORKLOADS = {kind.name: kind.field for kind in KINDS if kind.field in WORKLOAD_FIELDS}
 
 
-def qualify(verdict: Shown[T] | NotKnown, draft: Draft, facts: FactSet) -> Shown[T] | NotKnown:
+def qualify[T: (Version, Comparison)](
+    verdict: Shown[T] | NotKnown, draft: Draft, facts: FactSet
+) -> Shown[T] | NotKnown:
     """Return a version or sync verdict, with `unread` set to the reason if some pods or workloads weren't read."""
     inputs = pick(facts, ("pods", *WORKLOAD_FIELDS, *APPLICATION_FIELDS))
     gap = find_gap(*inputs, namespace=draft.namespace, tolerate=_TOLERATED)

@@ -40,7 +40,7 @@ def _find_earlier_files(folder: Path) -> Iterator[Path]:
     """Yield the listed pages that still have our mark, and the other listed files that nobody has changed."""
     try:
         hashes = msgspec.json.decode((folder / WRITTEN).read_bytes(), type=dict[str, str])
-    except (FileNotFoundError, msgspec.MsgspecError):
+    except FileNotFoundError, msgspec.MsgspecError:
         yield from _find_unlisted_pages(folder)
         return
     for name, written_hash in hashes.items():

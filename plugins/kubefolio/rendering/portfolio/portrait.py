@@ -26,7 +26,7 @@ def scale_down(file: Path) -> bool:
             small.save(
                 scaled, "JPEG" if is_jpeg else photo.format, quality=85, icc_profile=photo.info.get("icc_profile")
             )
-    except (OSError, ValueError, KeyError, Image.DecompressionBombError):  # such as SVG, which needs no scaling
+    except OSError, ValueError, KeyError, Image.DecompressionBombError:  # such as SVG, which needs no scaling
         return False
     if len(scaled.getvalue()) >= file.stat().st_size:
         return False

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 import yaml
@@ -22,8 +22,6 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, trn
 from kubefolio.support.text import TextError, naming
 from kubefolio.support.yaml_nodes import find_repeated
-
-T = TypeVar("T", bound=msgspec.Struct)
 
 
 class Decision(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -89,7 +87,9 @@ def parse_project(file: str, address: str, front: Mapping[str, Any], node: yaml.
     return ProjectPage(file, address, parse_front(file, front, Front, node))
 
 
-def parse_front(file: str, front: Mapping[str, Any], kind: type[T], node: yaml.Node | None = None) -> T:
+def parse_front[T: msgspec.Struct](
+    file: str, front: Mapping[str, Any], kind: type[T], node: yaml.Node | None = None
+) -> T:
     """Return the front matter as this type. Other keys are ignored, unless they look like misspelt ones of ours."""
     with naming(f"docs/{file}" if node else f"docs/{file}: front matter", PageError):
         mistakes = [*find_repeated(node), *find_misspelt(node, kind.__struct_fields__)]

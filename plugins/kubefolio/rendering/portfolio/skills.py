@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TypeVar
 
 import msgspec
 
@@ -19,8 +18,6 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr_known, trn
 from kubefolio.support.owner_file import suggest
 from kubefolio.support.text import naming
-
-T = TypeVar("T")
 
 
 class Skill(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -84,7 +81,7 @@ def list_outcomes(page_data: PageData, written: object, page: str, find_page: Fi
         yield SkillEntry(outcome.title, outcome.text, evidence, _link_pages(outcome.pages, page, find_page))
 
 
-def _parse(written: object, key: str, kind: type[T]) -> T:
+def _parse[T](written: object, key: str, kind: type[T]) -> T:
     with naming("front matter", PageError):
         return convert(written or (), kind, name=key)
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from typing import TypeVar
 
 import msgspec
 from markupsafe import Markup
@@ -15,8 +14,6 @@ from markupsafe import Markup
 from kubefolio.support.errors import PageError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.page_text import blank_comments, blank_todos
-
-T = TypeVar("T", bound=msgspec.Struct)
 
 TEXTS = {
     "decisions": ("chose", "over", "why", "cost"),
@@ -69,7 +66,7 @@ def _list_texts(front: msgspec.Struct) -> list[str]:
     return texts
 
 
-def split_texts(front: T, html: str) -> tuple[T, Text]:
+def split_texts[T: msgspec.Struct](front: T, html: str) -> tuple[T, Text]:
     """Return the front matter with its texts as HTML, and the rest of the page."""
     *parts, body = html.split(_NEXT)
     if len(parts) < len(_list_texts(front)):  # as when a preview shows a macro's error in place of the page

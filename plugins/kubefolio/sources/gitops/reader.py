@@ -195,7 +195,7 @@ class _CustomGroups:
         return "." in str(group)
 
 
-def count_custom(settings: GitopsSettings, cache_dir: Path | None) -> "CustomCounts":
+def count_custom(settings: GitopsSettings, cache_dir: Path | None) -> CustomCounts:
     """Return the custom resources of every kind that a repository deploys, after `read` has rendered its charts.
 
     It doesn't save the cache of parsed files, which must stay without the objects of named kinds.

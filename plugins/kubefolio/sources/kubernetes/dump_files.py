@@ -176,7 +176,7 @@ def open_dump(path: Path, allowance: Allowance) -> Iterator[Iterator[DumpFile]]:
     try:
         with gzip.open(path) as unpacked, tarfile.open(fileobj=unpacked, mode="r:", tarinfo=_Member) as archive:
             yield _list_in_archive(archive, allowance)
-    except (tarfile.TarError, OSError, EOFError, zlib.error, RecursionError):
+    except tarfile.TarError, OSError, EOFError, zlib.error, RecursionError:
         raise refuse(path.name, "the archive is damaged", "Copy it again") from None
 
 

@@ -76,7 +76,7 @@ def _ask(plugin: Mapping[str, Any], cluster: Mapping[str, Any], seconds: float) 
     code, output = _run(seconds, mode, [plugin["command"], *(plugin.get("args") or ())], variables)
     try:
         credential = msgspec.json.decode(output, type=_Credential)
-    except (msgspec.MsgspecError, UnicodeError):
+    except msgspec.MsgspecError, UnicodeError:
         return _Status()
     return credential.status if not code and credential.api_version == plugin["apiVersion"] else _Status()
 

@@ -64,5 +64,5 @@ def _subject_of(token: str) -> str:
     try:
         claims = json.loads(urlsafe_b64decode(token.split(".")[1] + "=="))
         return str(claims["sub"])
-    except (LookupError, TypeError, ValueError):
+    except LookupError, TypeError, ValueError:
         return ""

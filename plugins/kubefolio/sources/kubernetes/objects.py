@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, NamedTuple, Self, TypeVar
+from typing import Any, NamedTuple, Self
 
 import msgspec
 
@@ -13,8 +13,6 @@ from kubefolio.integrations import Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details, is_own_pod
 from kubefolio.sources.http import UNREADABLE
 from kubefolio.sources.kubernetes.mending import mend
-
-T = TypeVar("T")
 
 _MAX_EMPTY_BYTES = 500
 _LINK_DOMAINS = tuple(prefix.removesuffix("/").encode() for prefix in LINK_PREFIXES)
@@ -28,7 +26,7 @@ class ListMetaWire(msgspec.Struct):
     continue_: str = msgspec.field(name="continue", default="")
 
 
-class _Page(msgspec.Struct, Generic[T]):
+class _Page[T](msgspec.Struct):
     items: list[T] | None
     metadata: ListMetaWire = msgspec.field(default_factory=ListMetaWire)
 

@@ -58,5 +58,5 @@ def read_scrapes(settings: PrometheusSettings, kubernetes: KubernetesSettings | 
             if series.points
         )
         return Scrapes(targets, lacks_endpoints=not store.ask(_ENDPOINTS).known)
-    except (FetchError, NotReadError):
+    except FetchError, NotReadError:
         return NOT_ASKED

@@ -12,8 +12,8 @@ from packaging.specifiers import InvalidSpecifier, SpecifierSet
 from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.deploy.writers.repository import find_repository
 
-USUAL_PYTHON = "3.13"
-_PYTHONS = (USUAL_PYTHON, "3.14", "3.12", "3.11", "3.15")
+USUAL_PYTHON = "3.15"
+_PYTHONS = (USUAL_PYTHON, "3.14")
 """Those that kubefolio supports, in the order in which they're tried."""
 
 

@@ -56,7 +56,7 @@ def has_installed_code(wheel: Path) -> bool:
     try:
         with zipfile.ZipFile(wheel) as archive:
             return all(archive.read(name) == file.read_bytes() for name, file in modules.items())
-    except (KeyError, zipfile.BadZipFile):
+    except KeyError, zipfile.BadZipFile:
         return False
 
 

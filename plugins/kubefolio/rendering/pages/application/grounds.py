@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from typing import TypeVar
 
 from kubefolio.model.verdict import NotKnown, Stated, Verdict
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known
-
-T = TypeVar("T")
 
 MAX_OBJECTS = 8
 """More objects are counted."""
@@ -29,7 +26,7 @@ class Grounds:
     """A line of configuration, which the note introduces."""
 
 
-def explain(
+def explain[T](
     topic: str, verdict: Verdict[T], word: Callable[[T], str], note: str = "", *, for_owner: bool = True
 ) -> Grounds:
     """Return the row of a verdict. `word` words its value, and `note` goes with one that evidence shows."""

@@ -7,7 +7,7 @@ folder with.
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
@@ -88,7 +88,8 @@ def number_division(groups: Sequence[ObjectGroup], rest: Sequence[Obj], build: R
     for group in groups:
         release = positions[id(group.release)] if group.release else None
         contents = {"objects": locate(group.objects), "release": release, "charts": locate(group.charts)}
-        numbered.append(NumberedGroup(**vars(group) | contents))
+        fields: dict[str, Any] = vars(group) | contents
+        numbered.append(NumberedGroup(**fields))
     return numbered, locate(rest)
 
 

@@ -478,9 +478,9 @@ def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
 def _parse(name: str, spec: Body, place: ReleaseName, named_by: Namer) -> VolumeClaim:
     if spec.get("storageClassName") == "":
         spec = spec | {"storageClassName": "-"}  # Helm's word for none: without one, it would get the default
-    claim: VolumeClaim
     try:
         claim = parse_declared(_KIND, {"name": name}, spec, place)
     except ValueError:  # the size is a placeholder
         claim = parse_declared(_KIND, {"name": name}, {**spec, "resources": None}, place)
-    return replace(claim, named_by=named_by)
+    named: VolumeClaim = replace(claim, named_by=named_by)
+    return named

@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass
-from typing import TypeVar
 
 from kubefolio.support.bounded_yaml import MAX_DEPTH
 
@@ -24,7 +23,6 @@ MAX_EXTRA_WORK = 10_000_000
 MAX_RENDER_S = 60.0
 """The default CPU seconds for rendering one release with the real Helm, whose work can't be counted in units."""
 _WORK_PER_SECOND = 1_000_000
-_Result = TypeVar("_Result")
 
 
 class LimitError(Exception):
@@ -73,9 +71,9 @@ def limited_to(limit: int) -> Iterator[Budget]:
             outer.matching_s = budget.matching_s
 
 
-def take_assured(results: Iterator[_Result]) -> list[_Result]:
+def take_assured[Result](results: Iterator[Result]) -> list[Result]:
     """Return an iterator's items as a list, cut short without an error if making them exceeds `ASSURED_WORK`."""
-    taken: list[_Result] = []
+    taken: list[Result] = []
     with suppress(LimitError), limited_to(ASSURED_WORK):
         taken.extend(results)
     return taken

@@ -65,7 +65,7 @@ def _read_history(start: LogStart, applications: Sequence[_ApplicationPaths]) ->
             continue  # it only seems to add every file
         for index in {index for path in change.paths for index in owners_of(path, owners, known)}:
             touched[index].append(change.commit)
-    histories = map(_summarise, applications, touched)
+    histories = map(_summarise, applications, touched, strict=True)
     return CommitHistory(
         applications=tuple(sorted(histories, key=lambda item: (item.namespace, item.name, item.kind))),
         commits=len(times),

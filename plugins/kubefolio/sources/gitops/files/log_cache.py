@@ -8,14 +8,12 @@ from collections.abc import Callable
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
-from typing import NamedTuple, TypeVar, TypeVarTuple
+from typing import NamedTuple
 
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.cache import Results
 from kubefolio.support.files import read_if_there
 
-_Result = TypeVar("_Result")
-_Arguments = TypeVarTuple("_Arguments")
 _MAX_FILES = 200
 _MAX_BYTES = 32_000_000
 _LOG_SETTINGS = (b"diff.", b"i18n.", b"log.")
@@ -51,9 +49,9 @@ class LogCache(NamedTuple):
     """Without one, nothing is kept."""
     ref: str | None = None
 
-    def recall(
-        self, read: Callable[[LogStart, *_Arguments], _Result], store: Path, revision: str, *arguments: *_Arguments
-    ) -> _Result:
+    def recall[*Arguments, Result](
+        self, read: Callable[[LogStart, *Arguments], Result], store: Path, revision: str, *arguments: *Arguments
+    ) -> Result:
         """Return what a function makes of the log up to a revision, or raise GitopsError.
 
         The function may depend on nothing but that log and its arguments.

@@ -4,13 +4,12 @@ import math
 import re
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import regex
 
 from kubefolio.sources.gitops.files.budget import MAX_APPLICATION_WORK, Budget, LimitError, current_budget
 
-T = TypeVar("T")
 Match = re.Match[str]
 
 MAX_MATCHING_S = 2
@@ -74,7 +73,7 @@ def _count_copies(pattern: str) -> int:
     return of_groups * (of_characters + len(pattern))
 
 
-def _timed(work: Callable[[float], T]) -> T:
+def _timed[T](work: Callable[[float], T]) -> T:
     """Call `work` with the CPU seconds left for regular expressions and charge its time; raise LimitError if out."""
     budget = current_budget() or Budget(MAX_APPLICATION_WORK)
     left_s = min(MAX_MATCHING_S - budget.matching_s, budget.left_s)
@@ -82,7 +81,7 @@ def _timed(work: Callable[[float], T]) -> T:
         began = time.thread_time()
         try:
             return work(left_s)
-        except (TimeoutError, MemoryError):
+        except TimeoutError, MemoryError:
             budget.spent = budget.limit
         finally:
             budget.matching_s += time.thread_time() - began

@@ -19,7 +19,6 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from threading import Semaphore
-from typing import TypeVar
 from urllib.parse import urlsplit
 
 import msgspec
@@ -61,7 +60,6 @@ _PATIENCE_S = 5
 _MAX_SERVERS = 32
 _GAVE_UP = re.compile(r"i/o timeout|handshake timeout|deadline exceeded|timed out")
 """Go's errors when Helm stops waiting before we do."""
-_Item = TypeVar("_Item")
 PINNED = re.compile(r"v?\d+\.\d+\.\d+([-+_][\w.+-]+)?|sha256:[0-9a-f]{64}")
 CHART_NAME = re.compile(r"\w[\w.-]*(/\w[\w.-]*)*")
 REPOSITORY = re.compile(r"(https?|oci)://[\w.:-]+(/[\w./~%+@-]*)?")
@@ -341,7 +339,9 @@ def _count_renderers() -> int:
     return min(os.cpu_count() or 1, _MAX_RENDERERS)
 
 
-def _run_all(step: str, run: Callable[[_Item], str], items: Collection[_Item], workers: int) -> list[tuple[_Item, str]]:
+def _run_all[Item](
+    step: str, run: Callable[[Item], str], items: Collection[Item], workers: int
+) -> list[tuple[Item, str]]:
     """Run Helm for each item in parallel, and report the progress. Return the items that failed, with their errors."""
     with Pool(workers, stop_helm) as pool:
         errors = gather(step, [pool.submit(run, item) for item in items])

@@ -424,7 +424,7 @@ def resources(obj: Obj, providers: list[Obj], repo: Repo) -> Iterator[Obj]:
             bodies += [mapping(documents.parse(document.text)) for document in documents.split(printed)]
         except TemplateLimitError as error:
             raise LimitError(str(error)) from None
-        except (GoTemplateError, YamlError):
+        except GoTemplateError, YamlError:
             message = f"a template can't be rendered: ResourceSet {obj.name}"
             repo.problem(obj.file, obj.line, "template", message)
             return

@@ -141,7 +141,7 @@ class _Candidates(NamedTuple):
     def objects(self) -> list[Obj]:
         return [*self.manifests, *(start.obj for start in self.from_charts)]
 
-    def without_demos(self) -> "_Candidates":
+    def without_demos(self) -> _Candidates:
         return _Candidates(
             [obj for obj in self.manifests if not is_trial_path(obj.file)],
             [obj for obj in self.synced if not is_trial_path(obj.file)],

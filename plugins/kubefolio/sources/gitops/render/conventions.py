@@ -93,7 +93,7 @@ def render_extra_objects(values: Body) -> Body:
     for item in sequence(written) or mapping(written).values():
         try:
             objects += _render_objects(item, {"Release": {"Namespace": ""}, "Values": values}, is_strict=True)
-        except (GoTemplateError, YamlError):
+        except GoTemplateError, YamlError:
             objects.append(item)
     return values | {"extraObjects": objects}
 

@@ -270,7 +270,7 @@ class Reader:
         closer: tuple[Token, ...] = ()
         for piece in self.pieces:
             if isinstance(piece, str):
-                parsed += [lambda run, _dot, _scope, text=piece: run.put(text)] if piece else []  # type: ignore[misc]
+                parsed += [lambda run, _dot, _scope, text=piece: run.put(text)] if piece else []
             elif piece[0].kind == "name" and piece[0].text in ("end", "else"):
                 closer = piece
                 break

@@ -151,7 +151,7 @@ def to_int(value: Plain) -> int:
     """Convert to an integer like sprig; 0 if that fails."""
     try:
         number = int(float(value)) if not isinstance(value, str) or "." in value else int(value, 0)
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         return 0
     return min(max(number, INT64[0]), INT64[-1])
 
@@ -167,7 +167,7 @@ def multiply(*values: Plain) -> int:
 def to_float(value: Plain) -> float:
     try:
         return float(value)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return 0.0
 
 

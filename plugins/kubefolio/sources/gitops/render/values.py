@@ -26,7 +26,7 @@ class Values:
     """Whether each layer is valid YAML. Otherwise Helm would render nothing."""
 
     @classmethod
-    def of(cls, layers: Iterable[Body]) -> "Values":
+    def of(cls, layers: Iterable[Body]) -> Values:
         """Return these layers of Helm values merged; later layers win."""
         values = cls()
         for layer in layers:

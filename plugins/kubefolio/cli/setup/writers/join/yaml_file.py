@@ -84,7 +84,7 @@ def extend(text: str, node: yaml.Node | None, new: object) -> str:
 
 def set_list(text: str, key: yaml.Node, old: yaml.SequenceNode, new: list[str]) -> str:
     """Return YAML with other items in a key's list. Lines with the owner's comments stay, if need be as comments."""
-    if len(old.value) <= len(new) and all(map(_stands_for, old.value, new)):
+    if len(old.value) <= len(new) and all(map(_stands_for, old.value, new, strict=False)):
         added = new[len(old.value) :]
         return extend(text, old, added) if added else text
     start = key.end_mark.index
