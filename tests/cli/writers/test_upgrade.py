@@ -203,3 +203,36 @@ def test_the_guessed_repository_has_no_space(site, monkeypatch):
     monkeypatch.chdir(site.rename(site.with_name("my site")))
     init()
     assert "repoURL: https://github.com/your-name/my-site\n" in Path("deploy/application.yaml").read_text()
+
+
+@pytest.mark.parametrize(
+    ("way", "path", "ends"),
+    [
+        ("pages", ".github/workflows/site.yml", "instead"),
+        ("image", "site.Dockerfile", "instead, and remove the @sha256:… after it"),
+        ("argocd", "Dockerfile", "instead, and remove the @sha256:… after it"),
+    ],
+)
+def test_an_edited_file_with_a_python_that_is_too_old_is_named(site, way, path, ends):
+    init(way)
+    assert "has Python" not in list_warnings()
+    file = site / path
+    file.write_text(file.read_text().replace("3.15", "3.13") + "# mine\n")
+    assert f"has Python 3.13, and kubefolio needs 3.14 or later. Write 3.15 {ends}" in list_warnings().splitlines()
+    assert "has Python 3.13" in init(way)
+
+
+@pytest.mark.parametrize(
+    ("steps", "is_named"),
+    [
+        ("[with: {python-version: 3.9}, run: kubefolio build]", True),
+        ("[with: {python-version: '3.14'}, run: kubefolio build]", False),
+        ("[with: {python-version: 3.12}, run: tox, with: {python-version: 3.15}, run: kubefolio build]", False),
+        ("[with: {python-version: 3.12}, run: tox]", False),
+        ("[with: {python-version: 3.x}, run: kubefolio build]", False),
+    ],
+)
+def test_the_owners_pipeline_is_named_if_it_runs_kubefolio_on_a_python_that_is_too_old(site, steps, is_named):
+    init("pages")
+    (site / ".github/workflows/mine.yml").write_text(f"on: push\njobs:\n  a:\n    steps: {steps}\n")
+    assert ("mine.yml:4: has Python" in init("pages")) == is_named

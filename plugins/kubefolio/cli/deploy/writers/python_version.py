@@ -8,6 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from packaging.specifiers import InvalidSpecifier, SpecifierSet
+from packaging.version import Version
 
 from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.deploy.writers.repository import find_repository
@@ -15,6 +16,9 @@ from kubefolio.cli.deploy.writers.repository import find_repository
 USUAL_PYTHON = "3.15"
 _PYTHONS = (USUAL_PYTHON, "3.14")
 """Those that kubefolio supports, in the order in which they're tried."""
+OLDEST_PYTHON = min(_PYTHONS, key=Version)
+_NAMED_PYTHON = re.compile(r"""\bpython(?:-version)?: *["']?(3\.\d+)""")
+"""The tag of Python's image, or the option of GitHub's setup-python."""
 
 
 def choose_python() -> str:
@@ -26,6 +30,14 @@ def choose_python() -> str:
         if allowed := _list_allowed(folder / "pyproject.toml"):
             return allowed[0]
     return USUAL_PYTHON
+
+
+def find_old_python(code: str) -> re.Match[str] | None:
+    """Return where a pipeline or a Dockerfile names a Python that is too old. If another job has a newer one, None."""
+    named = list(_NAMED_PYTHON.finditer(code))
+    if named and all(Version(match[1]) < Version(OLDEST_PYTHON) for match in named):
+        return named[0]
+    return None
 
 
 def _list_allowed(file: Path) -> list[str]:
