@@ -105,4 +105,5 @@ jobs:
           python-version-file: .python-version
       - run: sudo apt-get update -qq && sudo apt-get install -qq --yes debian-archive-keyring mmdebstrap
       - run: kind create cluster --name nightly --wait 5m
-      - run: sudo env "PATH=$PATH" make node-test KIND=nightly
+      - run: conda create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+      - run: sudo env "PATH=$PATH:$RUNNER_TEMP/micromamba/bin" make node-test KIND=nightly

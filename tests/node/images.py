@@ -24,7 +24,7 @@ _STAND_INS = ("nginx", "git-sync", "python")
 
 def prepare_workshop() -> Workshop:
     """Return the cached workshop with the stand-ins, after building them if their inputs have changed."""
-    folder = CACHE / "node-images"
+    folder = CACHE / "node-images-3.15"
     digest = hashlib.sha256(b"".join(file.read_bytes() for file in _INPUTS)).hexdigest()
     complete = folder / digest
     if complete.exists():

@@ -16,7 +16,7 @@ from tests.installing import ROOT, run
 from tests.real.servers.network import require_isolation
 from tests.real.servers.pinned import CACHE
 
-INSTALLED = CACHE / "runners"
+INSTALLED = CACHE / "runners-3.15"
 PAGES_URL = "https://ann.example.net/notes"
 _PROGRAMS = INSTALLED / "programs/bin"
 _FROM_APT = ("git", "openssh-client")
