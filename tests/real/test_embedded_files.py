@@ -2,9 +2,8 @@
 
 import shutil
 import wave
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
-from urllib.request import urlopen
 
 import pytest
 import yaml
@@ -14,6 +13,7 @@ from tests.deploy.rendered import render
 from tests.engines.sites import SmallSite
 from tests.forking import forked
 from tests.real.servers.ports import LOOPBACK, free_port
+from tests.real.servers.preview import read_page
 from tests.real.servers.process import running
 
 ROOT = Path(__file__).parents[2]
@@ -91,9 +91,7 @@ def previewing(site):
     url = f"http://{LOOPBACK}:{port}/"
 
     def is_ready():
-        with suppress(OSError), urlopen(url, timeout=5) as answer:
-            return b"styled" in answer.read()
-        return False
+        return "styled" in read_page(url)
 
     command = [*forked("kubefolio"), "serve", "--public", f"--port={port}", "-C", site.folder]
     with running(command, name="kubefolio", log=site.folder / "log", ready=is_ready):

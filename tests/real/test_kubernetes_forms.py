@@ -43,7 +43,7 @@ def test_an_empty_list_is_not_missing(look_at: LookAt) -> None:
     assert look_at(b'{"items": null}', PODS).names("pods") == ()
 
 
-DEEP = b'{"metadata": {"x": ' + b"[" * 100_000 + b"]" * 100_000 + b'}, "items": []}'
+DEEP = b'{"metadata": {"x": ' + b"[" * 1_000_000 + b"]" * 1_000_000 + b'}, "items": []}'
 
 
 @pytest.mark.parametrize(

@@ -46,7 +46,7 @@ def failed(server: FaultyHttp, fault: Fault, **settings: Any) -> str:  # any set
     [
         (faults.reply(prometheus_error(400, "bad_data")), "HTTP 400 Bad Request"),
         (faults.reply(prometheus_error(401, "unauthorized")), "HTTP 401 Unauthorized"),
-        (faults.reply(prometheus_error(422, "execution")), "HTTP 422 Unprocessable Entity"),
+        (faults.reply(prometheus_error(422, "execution")), "HTTP 422 Unprocessable Content"),
         (faults.reply(prometheus_error(503, "timeout")), "HTTP 503 Service Unavailable"),
         (faults.delay(60), "no complete answer within 1 s"),
         (faults.drip(20), "no complete answer within 1 s"),
@@ -90,7 +90,7 @@ def result_of(value: str) -> bytes:
         b'{"status": "error", "error": "no", "data": {"result": []}}',
         b'{"status": "success", "data": {"resultType": "scalar", "result": [1, "2"]}}',
         b'{"status": "success", "data": {"result": [{"metric": {"up": "\xff"}, "value": [1, "2"]}]}}',
-        b'{"status": "success", "data": {"result": []}, "x": ' + b"[" * 100_000 + b"]" * 100_000 + b"}",
+        b'{"status": "success", "data": {"result": []}, "x": ' + b"[" * 1_000_000 + b"]" * 1_000_000 + b"}",
         result_of('[1, "much"]'),
         result_of('[1e20, "1"]'),
         result_of("[1, 2]"),

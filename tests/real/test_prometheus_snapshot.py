@@ -68,7 +68,7 @@ def test_only_failed_queries_come_from_the_snapshot(settings: Settings, server: 
     assert facts.queries.origin.observed_at == NOON
     assert not facts.queries.origin.from_snapshot
     assert list_problems(facts) == (f"prometheus: query {BROKEN.id}: it failed, so this is from the last snapshot",)
-    reason = "Prometheus answered HTTP 422 Unprocessable Entity"
+    reason = "Prometheus answered HTTP 422 Unprocessable Content"
     assert told == [f"prometheus: query {BROKEN.id}: {reason}"]
 
 

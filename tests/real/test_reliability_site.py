@@ -223,7 +223,7 @@ def test_pages_say_not_measured_when_prometheus_is_down() -> None:
     ("fault", "reason", "timeout_s"),
     [
         (faults.reply(prometheus_error(400, "bad_data")), "HTTP 400 Bad Request", 20.0),
-        (faults.reply(prometheus_error(422, "execution")), "HTTP 422 Unprocessable Entity", 20.0),
+        (faults.reply(prometheus_error(422, "execution")), "HTTP 422 Unprocessable Content", 20.0),
         (faults.reply(prometheus_error(503, "timeout")), "HTTP 503 Service Unavailable", 20.0),
         (faults.delay(60), "no complete answer within 0.5 s", 0.5),
     ],

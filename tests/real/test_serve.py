@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import pty
 import subprocess
 import time
-import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -18,6 +16,7 @@ from tests.engines.mkdocs.test_plugins import write_site
 from tests.forking import forked
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.ports import LOOPBACK, free_port
+from tests.real.servers.preview import read_page
 
 TIMEOUT_S = 60
 
@@ -48,9 +47,7 @@ class Served:
 
     def shows(self, text: str) -> bool:
         """Return whether the home page has a text."""
-        with contextlib.suppress(OSError), urllib.request.urlopen(self.url, timeout=TIMEOUT_S) as answer:
-            return text in answer.read().decode()
-        return False
+        return text in read_page(self.url, TIMEOUT_S)
 
     def end(self) -> None:
         """End it."""
@@ -93,9 +90,7 @@ def test_serving_continues_after_a_macro_error(tmp_path: Path) -> None:
     home.write_text("# Home\n\n{{ mesure('nodes.total') }}\n")
 
     def shows(text: str) -> bool:
-        with contextlib.suppress(OSError), urllib.request.urlopen(f"http://{address}/", timeout=TIMEOUT_S) as answer:
-            return text in answer.read().decode()
-        return False
+        return text in read_page(f"http://{address}/", TIMEOUT_S)
 
     server = subprocess.Popen(command, cwd=tmp_path, stderr=subprocess.DEVNULL)
     try:

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import signal
 import subprocess
 import sys
-import urllib.request
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
+from tests.real.servers.preview import read_page
 from tests.real.test_serve import TIMEOUT_S, until
 from tests.scenarios.small_example import SMALL, write_small_example
 
@@ -40,11 +39,8 @@ class Preview:
     def shows(self, page: str, text: str) -> bool:
         """Return whether a page has a text."""
         url = re.search(r"http://127\.0\.0\.1:\d+", self.log.read_text("utf-8"))
-        with contextlib.suppress(OSError):
-            if url:
-                with urllib.request.urlopen(f"{url[0]}/{page}", timeout=TIMEOUT_S) as answer:
-                    return text in answer.read().decode()
-        return False
+        html = read_page(f"{url[0]}/{page}", TIMEOUT_S) if url else ""
+        return bool(html) and text in html
 
 
 @pytest.fixture(scope="module", params=["mkdocs", "zensical"])

@@ -13,6 +13,7 @@ import tempfile
 from dataclasses import dataclass
 from http.client import HTTPException
 from pathlib import Path
+from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from tests.real.servers.errors import are_servers_required
@@ -111,6 +112,8 @@ def install(package: Package, *, cache: Path = CACHE, channel: str = "conda-forg
             with urlopen(url, timeout=300) as answer:
                 archive.write_bytes(answer.read())
         except (OSError, HTTPException) as error:
+            if isinstance(error, HTTPError):
+                error.close()  # it holds the connection
             raise DownloadError(f"Can't download {package.file}: {error}") from error
         if hashlib.sha256(archive.read_bytes()).hexdigest() != package.sha256:
             raise DownloadError(f"{package.file} from {channel} doesn't have the pinned hash")

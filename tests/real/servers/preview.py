@@ -9,11 +9,24 @@ import time
 import urllib.request
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.error import HTTPError
 
 from tests.forking import forked
 from tests.real.servers.ports import LOOPBACK, free_port
 
 _TIMEOUT_S = 90
+
+
+def read_page(url, timeout_s=5):
+    """Return the HTML at an address; empty while there's none."""
+    try:
+        with urllib.request.urlopen(url, timeout=timeout_s) as answer:
+            return answer.read().decode()
+    except HTTPError as refusal:
+        refusal.close()  # it holds the connection
+    except OSError:
+        pass
+    return ""
 
 
 @dataclass
@@ -27,9 +40,7 @@ class Preview:
 
     def read(self, page):
         """Return the HTML of a page; empty while there's none."""
-        with contextlib.suppress(OSError), urllib.request.urlopen(self.url + page, timeout=5) as answer:
-            return answer.read().decode()
-        return ""
+        return read_page(self.url + page)
 
     def wait_until(self, is_true):
         """Wait for a condition, or fail with the log."""
