@@ -2,6 +2,7 @@
 
 import subprocess
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 import yaml
@@ -221,6 +222,11 @@ def test_an_edited_file_with_a_python_that_is_too_old_is_named(site, way, path, 
     assert f"has Python 3.13, and kubefolio needs 3.14 or later. Write 3.15 {ends}" in list_warnings().splitlines()
     assert "has Python 3.13" in init(way)
 
+    (wheel,) = list_wheels()
+    with ZipFile(wheel, "w") as earlier:
+        earlier.writestr("kubefolio/__init__.py", "")
+    assert "has Python" not in list_warnings()  # CI still installs that one
+
 
 @pytest.mark.parametrize(
     ("steps", "is_named"),
@@ -229,7 +235,9 @@ def test_an_edited_file_with_a_python_that_is_too_old_is_named(site, way, path, 
         ("[with: {python-version: '3.14'}, run: kubefolio build]", False),
         ("[with: {python-version: 3.12}, run: tox, with: {python-version: 3.15}, run: kubefolio build]", False),
         ("[with: {python-version: 3.12}, run: tox]", False),
-        ("[with: {python-version: 3.x}, run: kubefolio build]", False),
+        ("[with: {python-version: 3.12}, run: tox, with: {python-version: 3.x}, run: kubefolio build]", False),
+        ("[with: {python-version: 3.12}, run: tox, with: {python-version-file: v}, run: kubefolio build]", False),
+        ("[with: {python-version: 3.12}, run: uv run --python 3.15 kubefolio build]", False),
     ],
 )
 def test_the_owners_pipeline_is_named_if_it_runs_kubefolio_on_a_python_that_is_too_old(site, steps, is_named):

@@ -17,8 +17,8 @@ USUAL_PYTHON = "3.15"
 _PYTHONS = (USUAL_PYTHON, "3.14")
 """Those that kubefolio supports, in the order in which they're tried."""
 OLDEST_PYTHON = min(_PYTHONS, key=Version)
-_NAMED_PYTHON = re.compile(r"""\bpython(?:-version)?: *["']?(3\.\d+)""")
-"""The tag of Python's image, or the option of GitHub's setup-python."""
+_CHOICE = re.compile(r"""(?:\bpython(?:-version|-version-file)?:|--python\b)[ ="']*(3\.\d+)?""")
+"""Where a file chooses a Python, by an image or an option of setup-python or uv; with the version, if it's plain."""
 
 
 def choose_python() -> str:
@@ -32,12 +32,11 @@ def choose_python() -> str:
     return USUAL_PYTHON
 
 
-def find_old_python(code: str) -> re.Match[str] | None:
-    """Return where a pipeline or a Dockerfile names a Python that is too old. If another job has a newer one, None."""
-    named = list(_NAMED_PYTHON.finditer(code))
-    if named and all(Version(match[1]) < Version(OLDEST_PYTHON) for match in named):
-        return named[0]
-    return None
+def list_old_pythons(code: str) -> list[re.Match[str]]:
+    """Return where a pipeline or a Dockerfile chooses a Python that is too old; nothing if it may also have another."""
+    choices = list(_CHOICE.finditer(code))
+    are_all_old = all(choice[1] and Version(choice[1]) < Version(OLDEST_PYTHON) for choice in choices)
+    return choices if are_all_old else []
 
 
 def _list_allowed(file: Path) -> list[str]:
