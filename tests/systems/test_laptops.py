@@ -73,7 +73,7 @@ def list_offline_variables(wheels):
 @pytest.fixture(scope="module")
 def windows(tmp_path_factory):
     """Return Wine, with kubefolio from a clone that has the settings of Git for Windows."""
-    need("wine", "python-windows-3.15", "python-3.15", "wheels-3.15")
+    need("wine", "python-windows", "python-3.15", "wheels-3.15")
     home = tmp_path_factory.mktemp("windows")
     run("git", "clone", "--config=core.autocrlf=true", "--config=core.symlinks=false", ROOT, home / "clone")
     offline = ("--no-config", "--no-index", "--find-links", CACHE / "wheels-3.15")
