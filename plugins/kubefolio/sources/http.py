@@ -205,7 +205,7 @@ class Bounded(_Base):
 
 
 def _verify_like_kubectl(connection: object) -> None:
-    """Give a connection with TLS kubectl's rules. urllib3 adds the connection's certificates."""
+    """Make a TLS connection check certificates as kubectl does. urllib3 adds the connection's certificates."""
     if not isinstance(connection, HTTPSConnection):
         return
     context = create_urllib3_context(cert_reqs=resolve_cert_reqs(connection.cert_reqs))

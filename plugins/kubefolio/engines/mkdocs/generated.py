@@ -84,7 +84,7 @@ class GeneratedPage(Page):
             tokens.append({"level": level, "id": id_, "name": heading, "html": heading, "data-toc-label": ""})
         self._ids = [token["id"] for token in tokens]
         self.content = "\n".join(parts)
-        self.toc = get_toc(nest_toc_tokens(tokens))  # type: ignore[arg-type]  # two descriptions of one dictionary
+        self.toc = get_toc(nest_toc_tokens(tokens))  # type: ignore[arg-type]  # MkDocs has its own token type
         self.present_anchor_ids = used
 
     @property
