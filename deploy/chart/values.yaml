@@ -1,6 +1,7 @@
 # `live` builds the site in the cluster. `image` serves one that CI built. `collector` only pushes the cluster's snapshot.
 mode: live
-# What `live` builds: public, or private with real names and private pages. Empty: what mkdocs.yml says.
+# What `live` builds: public, or private with real names and private pages. Empty: public, but the builder stops
+# if mkdocs.yml says private.
 edition: ""
 # The site's address, without https://. A private site only needs one for a route.
 host: ""

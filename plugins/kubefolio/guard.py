@@ -1,4 +1,6 @@
-"""Stop a plain `zensical build`, which skips our plugins without a word: no pages, no checked claims and no scan.
+"""Stop Zensical's own commands, which skip our plugins without a word: no pages, no checked claims and no scan.
+
+Its preview writes into the site's folder, just as its build does.
 
 `init` lists this module where Zensical imports it. As a module of the macros plugin, that's before any file is touched.
 As a Markdown extension, it's at the first page that isn't cached.
@@ -13,10 +15,9 @@ from pathlib import Path
 from markdown import Extension, Markdown
 
 _STOPPED = (
-    "`zensical build` would publish this site without the cluster's pages, with unchecked claims, and unscanned.\n"
-    "Type: kubefolio build --engine zensical\n"
+    "`zensical {0}` would write this site without the cluster's pages, with unchecked claims, and unscanned.\n"
+    "Type: kubefolio {0} --engine zensical\n"
 )
-_INCOMPLETE = "This preview lacks the cluster's pages and claims. To see them: kubefolio serve --engine zensical\n"
 
 
 class _NoChange(Extension):
@@ -37,10 +38,8 @@ def _check_command() -> None:
     program = Path(sys.argv[0])
     name = program.parent.name if program.stem == "__main__" else program.stem
     command = [name, *sys.argv[1:2]]
-    if command == ["zensical", "serve"]:
-        sys.stderr.write(_INCOMPLETE)
-    elif command == ["zensical", "build"]:
-        sys.stderr.write(_STOPPED)
+    if command in (["zensical", "build"], ["zensical", "serve"]):
+        sys.stderr.write(_STOPPED.format(command[1]))
         os._exit(1)  # in one of Zensical's threads, an exception would be buried in two tracebacks
 
 

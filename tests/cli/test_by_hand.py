@@ -1,6 +1,7 @@
 """From Git alone, a site has what deploys it, and only tells its owner what nothing deploys."""
 
 import re
+from functools import partial
 from pathlib import Path
 
 import msgspec
@@ -76,8 +77,8 @@ def saved():
     return load_settings(Path("mkdocs.yml")).sources.gitops.applied_by_hand
 
 
-def page(address):
-    return words(Path("site", address, "index.html").read_text("utf-8"))
+def page(address, site="site"):
+    return words(Path(site, address, "index.html").read_text("utf-8"))
 
 
 def test_a_ticked_folder_is_saved_and_its_host_is_in_the_next_question():
@@ -131,13 +132,14 @@ def test_only_the_owner_is_told_what_is_left_out():
     home = Path("docs/index.md")
     home.write_text(home.read_text("utf-8") + '\n{{ portfolio("diagram", view="stack") }}\n', "utf-8")
     run("build", "--private")
-    assert "Deployed by Applied by hand" in page("applications/cilium")
+    private = partial(page, site="site-private")
+    assert "Deployed by Applied by hand" in private("applications/cilium")
     for address in ("applications", "data"):
-        assert "bootstrap/vault" in page(address)
-        assert "Not read: what's deployed with helmfile" in page(address)
-    assert ("archive" in page("applications"), "archive (plex)" in page("data")) == (False, True)
-    assert "Reachable from No route found" in page("applications/notes")
-    assert "Reachable from No route found" in page("applications")
+        assert "bootstrap/vault" in private(address)
+        assert "Not read: what's deployed with helmfile" in private(address)
+    assert ("archive" in private("applications"), "archive (plex)" in private("data")) == (False, True)
+    assert "Reachable from No route found" in private("applications/notes")
+    assert "Reachable from No route found" in private("applications")
 
     run("build")
     assert page(".").count("no cluster is connected") == 1

@@ -179,7 +179,7 @@ def test_a_private_snapshot_is_kept_from_git_or_the_owner_is_told_how(folder: Pa
     assert ".gitignore" not in run("snapshot", "--private", "--from", "repo").output
     assert subprocess.run(["git", "check-ignore", "private.json"], cwd=folder, check=False).returncode == 0
     (folder / ".gitignore").write_text("!private.json\n")
-    assert "echo private.json >> .gitignore" in run("snapshot", "--private", "--from", "repo").output
+    assert "Git doesn't ignore it. Add it to .gitignore" in run("snapshot", "--private", "--from", "repo").output
 
 
 def test_a_failed_source_keeps_the_old_snapshot(folder: Path) -> None:

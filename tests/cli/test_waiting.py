@@ -63,7 +63,9 @@ def test_a_wait_is_named_and_a_signal_ends_it(tmp_path, module, source, number, 
             child.kill()
     assert child.returncode == code
     assert "Traceback" not in rest
-    assert sorted(path.name for path in site.iterdir()) == ["docs", "mkdocs.yml"]
+    assert sorted(path.name for path in site.glob("[!.]*")) == ["docs", "mkdocs.yml"]
+    # MkDocs dies of the signal at once, which leaves our empty work folder. Git ignores that.
+    assert [path.name for path in site.glob(".*/*")] == [".gitignore"] * (module == "mkdocs")
 
 
 @pytest.mark.slow

@@ -28,8 +28,6 @@ from tests.real.servers.preview import serve
 
 pytestmark = pytest.mark.usefixtures("own_cache")
 
-LEFTOVER = "still holds a private site"
-
 
 class _Api:
     """An API server with one Deployment. It answers with `status` for the paths that contain `refused`."""
@@ -257,23 +255,6 @@ def test_a_preview_that_starts_without_the_cluster_has_the_last_data(tmp_path, e
         with serve(site.folder, "kubefolio", "serve", *options, engine=engine) as preview:
             preview.wait_for("is unreachable; showing data from", "applications/")
             assert ("zebrabank" in preview.read("applications/")) == (not options)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("engine", ENGINES)
-def test_a_public_build_that_stops_names_the_private_site_that_stays(tmp_path, home, engine):
-    site = SmallSite(tmp_path / "notes", engine)
-    site.configure(sources=home.sources)
-    site.succeed("build", "-d", "public")
-    site.succeed("build", "--private")
-    home.refused = "/"
-    assert site.run("build").output.count(f"{site.folder}/site/ {LEFTOVER}") == 1
-    assert LEFTOVER not in site.run("build", "--private").output
-    assert LEFTOVER not in site.run("build", "-d", "public").output
-    site.write("public.yml", "]")
-    assert LEFTOVER in run_mkdocs(site, "build").stderr
-    site.write("mkdocs.yml", "]")
-    assert LEFTOVER in site.refuse("build", code=2)
 
 
 def run_mkdocs(site, *arguments):

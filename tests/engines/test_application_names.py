@@ -268,15 +268,17 @@ def test_with_several_clusters_every_spelling_works_everywhere(tmp_path):
     site.write("docs/apps/club/wiki.md", "Minutes of the club.\n")
     site.succeed("build", "--private")
     for address in ("apps/club/wiki", "clusters/lab/applications/club-wiki"):
-        assert "Minutes of the club." in read_page(tmp_path / "site", address)[0]
-    assert "Minutes" not in read_page(tmp_path / "site", "clusters/home/applications/family-wiki")[0]
+        assert "Minutes of the club." in read_page(tmp_path / "site-private", address)[0]
+    assert "Minutes" not in read_page(tmp_path / "site-private", "clusters/home/applications/family-wiki")[0]
     for number, app in enumerate([*[WIKIS[2]] * 4, WIKIS[1], WIKIS[0]]):
         page = f"../../clusters/{'home' if app.namespace == 'family' else 'lab'}/applications/{app.name}/index.html"
         for use in ("link", "block", "projects"):
-            assert page in read_page(tmp_path / "site", f"{use}/{number}")[1], (use, number)
+            assert page in read_page(tmp_path / "site-private", f"{use}/{number}")[1], (use, number)
         for use, text in {"measure": app.version, "list": app.version, "diagram": app.word}.items():
-            assert text in read_page(tmp_path / "site", f"{use}/{number}")[0], (use, number)
-    assert "../club-wiki/index.html" in read_page(tmp_path / "site", "clusters/lab/applications/media-jellyfin")[1]
+            assert text in read_page(tmp_path / "site-private", f"{use}/{number}")[0], (use, number)
+    assert (
+        "../club-wiki/index.html" in read_page(tmp_path / "site-private", "clusters/lab/applications/media-jellyfin")[1]
+    )
 
 
 @pytest.mark.parametrize("source", ["private.json", "snapshot.json"])

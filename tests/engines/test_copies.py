@@ -33,8 +33,8 @@ def write_site(folder, engine="mkdocs", *, plugins=(), theme=None, **options) ->
     return site
 
 
-def read_copies(site: SmallSite) -> dict[str, str]:
-    built = site.folder / "site"
+def read_copies(site: SmallSite, folder: str = "site") -> dict[str, str]:
+    built = site.folder / folder
     files = (*built.rglob("*.md"), *built.rglob("llms-full.txt"))
     return {file.relative_to(built).as_posix(): file.read_text("utf-8") for file in files}
 
@@ -49,7 +49,7 @@ def read_copies(site: SmallSite) -> dict[str, str]:
 def test_each_private_copy_says_so_and_grep_finds_readable_lines(tmp_path, engine, options):
     site = write_site(tmp_path, engine, **options)
     site.succeed("build", "--private")
-    copies = read_copies(site)
+    copies = read_copies(site, "site-private")
     assert all(text.startswith(NOTICE) for text in copies.values())
     assert copies["index.md"] == f"{NOTICE}\n# Home\n\nWelcome.\n"
     assert "# Restore\n" in copies["restore/index.md"]
@@ -66,7 +66,7 @@ def test_a_public_site_has_the_same_copies_on_both_engines_and_none_of_the_priva
     copies = []
     for engine in ("mkdocs", "zensical"):
         site = write_site(tmp_path / engine, engine)
-        site.succeed("build", "--private")
+        site.succeed("build", "--private", "-d", "site")
         site.succeed("build")
         copies.append(read_copies(site))
         assert "(https://small.example.org/index.md)" in site.read("site/llms.txt")
@@ -81,7 +81,7 @@ def test_the_private_full_text_has_each_language_of_static_i18n(tmp_path):
     site = write_site(tmp_path, plugins=[{"i18n": {"languages": languages}}])
     site.write("docs/index.es.md", "# Inicio\n\nBienvenida.\n")
     site.succeed("build", "--private")
-    lines = site.read("site/llms-full.txt").splitlines()
+    lines = site.read("site-private/llms-full.txt").splitlines()
     assert lines.count("Welcome.") == lines.count("Bienvenida.") == 1
 
 
@@ -92,7 +92,7 @@ def test_a_dirty_public_build_keeps_nothing_of_the_private_site(tmp_path, has_ga
     if not has_gate:
         config = yaml.safe_load(site.read("mkdocs.yml"))
         site.write("mkdocs.yml", yaml.safe_dump(config | {"plugins": config["plugins"][:-1]}))
-    site.succeed("build", "--private")
+    site.succeed("build", "--private", "-d", "site")
     subprocess.run([sys.executable, "-m", "mkdocs", "build", "--dirty", "--quiet"], cwd=tmp_path, check=True)
     built = {path: data for path, data in site.read_all().items() if path.is_relative_to(tmp_path / "site")}
     assert tmp_path / "site/index.md" in built
@@ -105,7 +105,7 @@ def test_a_site_that_encrypts_pages_has_no_copies(tmp_path, engine):
     site = write_site(tmp_path, engine, hooks=["encrypt.py"])
     site.write("encrypt.py", "")
     for edition in (["--private"], []):
-        site.succeed("build", *edition)
+        site.succeed("build", *edition, "-d", "site")
         assert read_copies(site) == {}
 
 

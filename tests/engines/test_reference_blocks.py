@@ -33,8 +33,8 @@ def create_site(folder, engine="mkdocs", *, macros=False, **options):
     return site
 
 
-def read_text(site, address):
-    return " ".join(html.unescape(re.sub("<.*?>", " ", site.read(f"site/{address}/index.html"))).split())
+def read_text(site, address, folder="site"):
+    return " ".join(html.unescape(re.sub("<.*?>", " ", site.read(f"{folder}/{address}/index.html"))).split())
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -46,10 +46,10 @@ def test_blocks_work_in_spanish_and_plain_material_with_several_clusters(engine,
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("theme:\n", "theme:\n  language: es\n"))
     site.write("docs/runbook.md", RUNBOOK.replace("namespace=", 'cluster="lab", namespace='))
     site.succeed("build", "--private")
-    text = read_text(site, "runbook")
+    text = read_text(site, "runbook", "site-private")
     assert "/data en wiki, solo lectura 192.168.7.9:/tank/pages NFS" in text
     assert "Dirección en el clúster Puertos diary.docs.svc 80/TCP" in text
-    assert 'href="../live/clusters/home/applications/wiki/index.html"' in site.read("site/runbook/index.html")
+    assert 'href="../live/clusters/home/applications/wiki/index.html"' in site.read("site-private/runbook/index.html")
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -91,9 +91,9 @@ def test_the_lists_give_way_to_a_page_of_the_owner(engine, tmp_path):
     site = create_site(tmp_path, engine)
     site.write("docs/applications/lists/hosts.md", "# My own hosts\n")
     site.succeed("build", "--private")
-    assert "My own hosts" in read_text(site, "applications/lists/hosts")
-    assert "wiki.example.org" in read_text(site, "applications/lists-live/hosts")
-    assert 'href="lists-live/hosts/index.html"' in html.unescape(site.read("site/applications/index.html"))
+    assert "My own hosts" in read_text(site, "applications/lists/hosts", "site-private")
+    assert "wiki.example.org" in read_text(site, "applications/lists-live/hosts", "site-private")
+    assert 'href="lists-live/hosts/index.html"' in html.unescape(site.read("site-private/applications/index.html"))
 
 
 def test_a_readme_gets_a_list_once_it_is_published(tmp_path):

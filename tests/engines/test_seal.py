@@ -27,7 +27,7 @@ def is_sealed(site):
 
 def test_a_private_build_neither_inherits_nor_copies_the_seal(site):
     site.write(f"docs/{SEAL}", site.read(f"site/{SEAL}"))
-    site.succeed("build", "--private")
+    site.succeed("build", "--private", "-d", "site")
     assert not is_sealed(site)
 
 
@@ -45,7 +45,8 @@ def test_an_engines_own_build_removes_the_seal(site, command, plugins, monkeypat
     config = yaml.safe_load(site.read("mkdocs.yml"))
     site.write("mkdocs.yml", yaml.safe_dump(config | {"plugins": config["plugins"][:plugins]}))
     monkeypatch.setenv("KUBEFOLIO_EDITION", "private")
-    subprocess.run([sys.executable, "-m", *command.split()], cwd=site.folder, check=True, capture_output=True)
+    folder = ("-d", "site") if plugins else ()
+    subprocess.run([sys.executable, "-m", *command.split(), *folder], cwd=site.folder, check=True, capture_output=True)
     assert not is_sealed(site)
 
 

@@ -76,7 +76,7 @@ def test_a_block_on_the_private_site_says_what_is_unknown_and_the_likely_name(tm
         site.write(f"docs/{way}.md", PRIVATE.format(*WAYS[way]).replace("NAME", "zebrabank-old"))
     assert "--no-strict" in site.refuse("build", "--private")
     site.succeed("build", "--private", "--no-strict")
-    pages = {way: select(site, f"site/{way}", "main")[0].text for way in ways}
+    pages = {way: select(site, f"site-private/{way}", "main")[0].text for way in ways}
     for way in ("list", "block", "diagram"):
         assert "The application “zebrabank-old” is unknown. It may now be called “zebrabank”." in pages[way]
     assert "grafana" in pages["block"]

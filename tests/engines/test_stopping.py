@@ -54,4 +54,4 @@ def test_helms_braces_in_prose_get_advice_that_works(engine, tmp_path):
     assert cause.endswith("put it between {% raw %} and {% endraw %}")
     site.write("docs/chart.md", f"# Chart\n\n{block}\n{{% raw %}}\n{prose}{{% endraw %}}\n")
     site.succeed(*build)
-    assert ".Values.image" in site.read("site/chart/index.html")
+    assert ".Values.image" in site.read("site-private/chart/index.html")

@@ -56,7 +56,7 @@ def test_only_the_private_site_has_the_links(tmp_path, sources):
     assert (tmp_path / "snapshot.json").exists()
     assert [path.name for path, data in site.read_all().items() if b"zorblat" in data] == ["all.yaml"]
     site.succeed("build", "--no-strict", "--private")
-    assert f'href="{url}"' in html.unescape(site.read("site/applications/gitea/index.html"))
+    assert f'href="{url}"' in html.unescape(site.read("site-private/applications/gitea/index.html"))
 
 
 def test_a_link_needs_a_well_formed_host():

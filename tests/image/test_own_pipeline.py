@@ -102,7 +102,7 @@ def test_the_printed_steps_give_an_image_and_leak_nothing(engine, shop, tmp_path
     assert run_steps(computer, shop, runner, slice(1)).endswith("exit 0\n")
     assert "mkdocs-material==9.7.0" in computer.run(runner, tmp_path / "python/bin/pip", "freeze")
 
-    owner("kubefolio build; kubefolio build --private")
+    owner("kubefolio build; kubefolio build --private -d site")
     log = run_steps(computer, shop, site, ONLY_THE_IMAGE)
     assert "kubefolio-public.txt" in log.splitlines()[-2]
     assert not log.endswith("exit 0\n")

@@ -61,7 +61,7 @@ def test_private_pages_change_no_file_of_any_layer(shop, tmp_path, engine):
     (site / "docs/restore.md").write_text(runbook)
     (site / "docs/steps.txt").write_text(SECRET)
     owner("git add .; git commit --message=runbook; kubefolio build --private")
-    assert SECRET in (site / "site/restore/index.html").read_text()
+    assert SECRET in (site / "site-private/restore/index.html").read_text()
 
     assert "srv/kubefolio/generation/site/index.html" in without[-1]
     assert build_layers(shop, site, tmp_path / "with") == without

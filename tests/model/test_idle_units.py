@@ -292,7 +292,7 @@ def make_site(folder, names, **options):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("flags", [(), ("--private",)])
+@pytest.mark.parametrize("flags", [(), ("--private", "-d", "site")])
 def test_pages_keep_the_addresses_the_exposure_and_the_failures_of_what_runs_nothing(tmp_path, flags):
     site = make_site(tmp_path, {})
     site.write("docs/apps/nas.md", "Dust it on Sundays.\n")

@@ -380,7 +380,7 @@ def test_the_old_data_outlasts_any_number_of_empty_clusters(site, lab, tmp_path,
         assert NODE in old.read_text()
     assert len(list_last_data(load_project(FILE))) == 8
     site.succeed("build", "--private", "--no-strict", "--from", str(old))
-    assert "jellyfin" in site.read("site/applications/index.html")
+    assert "jellyfin" in site.read("site-private/applications/index.html")
     site.configure(sources=lab.sources, rebuilt_from=[old.stem.rpartition("-")[2]])
     assert preview() is None
 
@@ -462,7 +462,7 @@ def test_the_command_for_the_old_site_works_with_several_clusters_and_before_the
     lab.refused = "/"
     flags = re.search("serve (--from .*)", site.succeed("build", "--private", "--no-strict", "--into", "www"))[1]
     site.succeed("build", "--private", *flags.split())
-    assert "jellyfin" in site.read("site/applications/index.html")
+    assert "jellyfin" in site.read("site-private/applications/index.html")
 
 
 def test_a_former_nodes_name_may_be_todays_software(site, lab):

@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 from kubefolio.publish.files import finish_site
-from kubefolio.publish.folders import add_generation
+from kubefolio.publish.generations import add_generation
 from kubefolio.publish.loop import build_again
 from kubefolio.publish.record import BuildRecord, write_record
 

@@ -142,5 +142,5 @@ def test_only_the_private_preview_shows_what_is_left_to_write(engine, new_site, 
     with serve(site.folder, "kubefolio", "serve", "--public", engine=engine) as preview:
         visited = [preview.read(address) for address in pages]
     site.succeed("build", "--no-strict", "--private")
-    visited += [site.read(f"site/{address}index.html") for address in pages]
+    visited += [site.read(f"site-private/{address}index.html") for address in pages]
     assert [page for page in visited if "TODO" in page or "Read my CV" in page] == []

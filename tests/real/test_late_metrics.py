@@ -204,7 +204,7 @@ def test_an_open_page_gains_its_metrics_and_equals_one_that_waited(site, cluster
         assert "100%" in shown["reliability/"]
         assert (count_cluster_readings(cluster), gated.count_readings()) == (1, 1)
 
-    edition = ["--private"] if command[0] == "kubefolio" and "--public" not in command else []
+    edition = ["--private", "-d", "site"] if command[0] == "kubefolio" and "--public" not in command else []
     build = [sys.executable, "-m", "kubefolio", "build", "--no-strict", f"--engine={engine}", *edition]
     subprocess.run(build, cwd=site, check=True, capture_output=True)
     with browser.page() as page:
@@ -239,7 +239,7 @@ def test_a_page_that_zensical_changed_while_it_was_loading_gains_its_metrics(sit
 
 @pytest.mark.parametrize("engine", [pytest.param("mkdocs", marks=pytest.mark.nightly), "zensical"])
 def test_each_language_says_it_and_gains_the_metrics(site, gated, engine):
-    edit(site, "  # Always last", "  - kubefolio/languages: {also: [es]}\n  # Always last")
+    edit(site, "  # The place for", "  - kubefolio/languages: {also: [es]}\n  # The place for")
     (site / "mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
     with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
         preview.wait_for("Todavía se está leyendo Prometheus", "es/reliability/")
@@ -355,7 +355,7 @@ def test_macros_and_links_that_need_metrics_are_no_mistakes(site, gated, engine)
 
 @pytest.mark.parametrize("engine", [pytest.param("mkdocs", marks=pytest.mark.nightly), "zensical"])
 def test_metrics_that_arrive_during_a_mistake_are_shown_once_it_is_mended(site, gated, engine):
-    edit(site, "  # Always last", "  - kubefolio/languages: {also: [es]}\n  # Always last")
+    edit(site, "  # The place for", "  - kubefolio/languages: {also: [es]}\n  # The place for")
     (site / "mkdocs.es.yml").write_text("INHERIT: mkdocs.yml\ntheme:\n  language: es\n")
     with serve(site, "kubefolio", "serve", f"--engine={engine}") as preview:
         preview.wait_until(gated.count_readings)

@@ -45,7 +45,7 @@ def copy_private_site(tmp_path, engine, **options) -> Path:
     """Return a folder with the private site, of which nothing else is left."""
     site = write_site(tmp_path / "source", engine, **options)
     site.succeed("build", "--private")
-    stick = shutil.copytree(site.folder / "site", tmp_path / "USB stick/día 1")
+    stick = shutil.copytree(site.folder / "site-private", tmp_path / "USB stick/día 1")
     shutil.rmtree(site.folder)
     return stick
 
@@ -124,7 +124,7 @@ def test_a_theme_with_instant_navigation_still_sets_up_its_pages(tmp_path, engin
     site.write("docs/about.md", "# About\n\n    restic snapshots\n")
     site.succeed("build", "--private")
     with browser.page() as page:
-        page.goto((tmp_path / "site/about/index.html").as_uri())
+        page.goto((tmp_path / "site-private/about/index.html").as_uri())
         expect(page.get_by_title("Copy to clipboard")).to_be_attached()
 
 
@@ -133,9 +133,11 @@ def test_a_page_can_read_the_signed_facts_byte_for_byte(tmp_path, browser):
     site.write("docs/facts.signature.json", '{"key":  "é"}\n')
     site.succeed("build", "--private")
     with browser.page() as page:
-        page.goto((tmp_path / "site/about/index.html").as_uri())
+        page.goto((tmp_path / "site-private/about/index.html").as_uri())
         for name in ("facts.json", "facts.signature.json"):
-            assert page.evaluate(f"fetch('../{name}').then(answer => answer.text())") == site.read(f"site/{name}")
+            assert page.evaluate(f"fetch('../{name}').then(answer => answer.text())") == site.read(
+                f"site-private/{name}"
+            )
 
 
 @ENGINES
@@ -163,7 +165,7 @@ def test_the_pod_serves_it_at_the_usual_addresses(tmp_path, engine, browser, ser
 @ENGINES
 def test_visitors_of_the_public_site_load_no_file_for_the_disk_and_no_copy(tmp_path, engine, browser, serve_site):
     site = write_site(tmp_path, engine, url="https://small.example.org/")
-    site.succeed("build", "--private")
+    site.succeed("build", "--private", "-d", "site")
     site.succeed("build")
     url = serve_site(tmp_path / "site").url
     with browser.page() as page:

@@ -46,6 +46,6 @@ def test_a_strict_build_says_what_its_role_lets_it_know(server, tmp_path, withhe
 
     subprocess.run([*forked("kubefolio"), "build", "--private"], cwd=tmp_path, check=True)
 
-    first = read_texts((tmp_path / "site/dependencies/index.html").read_text(), ".kf-rebuild li")[0]
+    first = read_texts((tmp_path / "site-private/dependencies/index.html").read_text(), ".kf-rebuild li")[0]
     assert f"The API server's endpoint: {server.url} " in first
     assert f"ClusterSecretStore strongbox ({details})" in first

@@ -44,7 +44,7 @@ def test_an_application_is_found_by_its_image_host_and_namespace(engine, tmp_pat
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
     site.succeed("build", "--private")
     with browser.page() as page:
-        settle(page, serve_site(tmp_path / "site").url)
+        settle(page, serve_site(tmp_path / "site-private").url)
         page.keyboard.press("/")
         for typed, name in (
             ("valkey", "paperless-ngx"),
@@ -69,7 +69,7 @@ def test_a_part_of_its_name_finds_a_node_and_a_last_hyphen_finds_no_more(tmp_pat
     site.write("mkdocs.yml", site.read("mkdocs.yml").replace("plugins:\n", "plugins:\n- search\n"))
     site.succeed("build", "--private")
     with browser.page() as page:
-        settle(page, serve_site(tmp_path / "site").url)
+        settle(page, serve_site(tmp_path / "site-private").url)
         page.keyboard.press("/")
         results = page.locator(".kf-search li")
         for word in ("paperless", "talos-w"):
@@ -96,7 +96,7 @@ def test_flags_paths_and_names_beside_punctuation_are_found(engine, tmp_path, se
     site.write("docs/steps.md", f"# Steps\n\nIn the store (Quillbase):\n\n```bash\n{command}\n```\n")
     site.succeed("build", "--private")
     with browser.page() as page:
-        settle(page, serve_site(tmp_path / "site").url)
+        settle(page, serve_site(tmp_path / "site-private").url)
         page.keyboard.press("/")
         for typed in (*command.split()[1:], "frobnik", "main.toml", "blorp", "Quillbase", "wumpus", "velero --all"):
             assert "/steps/" in search(page, OUR_SEARCH, typed), typed

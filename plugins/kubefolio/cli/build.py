@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -21,8 +21,8 @@ from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.collect.reading.losses import refuse_worse_site
 from kubefolio.collect.source_problems import judge_empty
 from kubefolio.config.mkdocs_yml import read_config, read_options
-from kubefolio.config.overrides import read_overrides
-from kubefolio.config.project import load_project
+from kubefolio.config.overrides import EDITION, read_overrides
+from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings
 from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.outcome import sum_up
@@ -31,13 +31,13 @@ from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.scripts import add_policies
 from kubefolio.publish.committed_history import copy_committed_history
 from kubefolio.publish.disk import prepare_for_disk
-from kubefolio.publish.folders import add_generation, replace_site
-from kubefolio.publish.leftover import describe_private_leftover
+from kubefolio.publish.generations import add_generation
+from kubefolio.publish.markdown_folder import write_pages
+from kubefolio.publish.new_site import NewSite, refuse_among_pages, refuse_inside_site
 from kubefolio.publish.record import BuildRecord, read_record, write_record
-from kubefolio.publish.seal import add_seal, remove_seal
+from kubefolio.publish.seal import remove_seal
 from kubefolio.publish.styles import allow_sources, allow_styles
 from kubefolio.rendering.look import has_our_look
-from kubefolio.rendering.pages.layout import write_tree
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.git_ignore import exclude_from_git
 from kubefolio.support.owner_file import read_duration
@@ -54,7 +54,7 @@ def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None)
 @site_options()
 @private_option
 @engine_option
-@click.option("--site-dir", "-d", metavar="DIR", default="", help="Write the site to DIR instead of site/.")
+@click.option("--site-dir", "-d", metavar="DIR", default="", help="Write to DIR, not to site/ or site-private/.")
 @click.option(
     "--into", metavar="DIR", type=click.Path(path_type=Path), help="Publish in DIR. nginx serves DIR/current/site."
 )
@@ -74,6 +74,7 @@ def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None)
     help="Stop at a failed claim, a failed source or a broken link. The default, except with --every.",
 )
 @click.option("--accept-loss", is_flag=True, help="Build even if data on the old site can't be read any more.")
+@click.option("--in-loop", is_flag=True, hidden=True, help="This is one of the builds of --every.")
 @click.pass_context
 def build_command(
     ctx: click.Context,
@@ -85,13 +86,13 @@ def build_command(
     strict: bool | None = None,
     accept_loss: bool = False,
     site_dir: str = "",
+    in_loop: bool = False,
 ) -> None:
     """Build the public site in site/ and scan it for private data. If anything fails, the old site stays."""
     if site_dir and (into or markdown):
         raise click.UsageError("-d, --into and --markdown each name a folder to write to. Choose one")
     if into:
         into = into.absolute()
-        exclude_from_git(into)
     if strict is None:
         strict = not every
     if every:
@@ -99,7 +100,7 @@ def build_command(
             raise click.UsageError("--every needs --into DIR")
         from kubefolio.publish.loop import build_again  # noqa: PLC0415  # in the cluster only
 
-        command = [sys.executable, "-m", "kubefolio", "build", "--into", str(into)]
+        command = [sys.executable, "-m", "kubefolio", "build", "--into", str(into), "--in-loop"]
         command.append("--strict" if strict else "--no-strict")
         if accept_loss:
             command.append("--accept-loss")
@@ -108,8 +109,18 @@ def build_command(
     if markdown:
         show([_write_pages(markdown, accepts_loss=accept_loss)])
     else:
-        with _warning_of_private_site(into, site_dir):
-            show([_build(into, site_dir, is_strict=strict, accepts_loss=accept_loss)])
+        if in_loop:
+            _refuse_unasked_private_site()
+        show([_build(into, site_dir, is_strict=strict, accepts_loss=accept_loss)])
+
+
+def _refuse_unasked_private_site() -> None:
+    """Stop a pod's build if only `mkdocs.yml` asks for the private edition: the chart wouldn't protect that site."""
+    if not read_overrides().get("edition") and read_options(CONFIG).get("edition") == "private":
+        raise SettingsError(
+            f"only {CONFIG} asks for the private site, so nothing is built. "
+            f"Set 'edition: private' or 'edition: public' in the chart's values, or without the chart, {EDITION}"
+        )
 
 
 def _locate(folder: Path | str) -> Path:
@@ -119,37 +130,18 @@ def _locate(folder: Path | str) -> Path:
 
 def _write_pages(folder: Path, *, accepts_loss: bool) -> ResultLine:
     site = open_site()
-    before = read_record(folder)
-    policy = Policy(accepts_loss=accepts_loss, readable_before=before.readable, ids_before=before.cluster_ids)
-    refuse_worse_site(site.edition.clusters, policy)
+    if CONFIG.exists():  # otherwise site/ may be anything, such as the MkDocs project that gets the pages
+        refuse_inside_site(folder, site.project)
+    refuse_worse_site(site.edition.clusters, _compare_with(read_record(folder), Policy(accepts_loss=accepts_loss)))
     show([ResultLine.of(problem, "warning") for problem in (*site.problems, *judge_empty(site.edition))], err=True)
     files = site.render(folder)
-    if site.settings.edition == "private":
-        exclude_from_git(folder)
-    write_tree(files, folder)
-    if not site.settings.is_example:
-        write_record(sum_up(site.build), folder)
-    return ResultLine(
-        "ok",
-        f"Wrote {count(len(files), 'file')} to {_locate(folder)}",
-        next="kubefolio check FOLDER  # when it's built",
-    )
-
-
-@contextmanager
-def _warning_of_private_site(into: Path | None, site_dir: str) -> Iterator[None]:
-    """If a public build stops, for whatever reason, say so when the site that stays is a private one."""
-    edition = read_overrides().get("edition")
-    with suppress(KubefolioError, OSError):  # the build reports a mistake in mkdocs.yml
-        site_dir = site_dir or str(read_config(CONFIG).get("site_dir") or "")
-        edition = edition or read_options(CONFIG).get("edition")
-    site = into / "current/site" if into else _locate(site_dir or "site")
-    try:
-        yield
-    except BaseException:
-        if edition != "private" and (warning := describe_private_leftover(site)):
-            show([ResultLine("warning", warning)], err=True)
-        raise
+    record = None if site.settings.is_example else sum_up(site.build)
+    is_private = site.settings.edition == "private"
+    write_pages(files, folder, record, is_private=is_private)
+    wrote = f"Wrote {count(len(files), 'file')} to {_locate(folder)}"
+    if is_private:
+        return ResultLine("warning", f"{wrote}, with private data. Don't publish them.")
+    return ResultLine("ok", wrote, next="kubefolio check FOLDER  # when it's built")
 
 
 @contextmanager
@@ -185,55 +177,73 @@ def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: b
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
     project = load_project(CONFIG)
-    settings = project.settings
-    folder = Path(site_dir) if site_dir else project.site_dir
-    before = read_record(into / "current" if into else folder)
-    policy = Policy(
-        is_strict=is_strict,
-        stays_online=not is_strict,
-        accepts_loss=accepts_loss,
-        readable_before=before.readable,
-        ids_before=before.cluster_ids,
-        site_dir=site_dir,
-    )
-    if into:
-        policy = _adapt_to_nginx(policy, into, serves_public_site=before.is_public)
-        copy_committed_history(project)
-    elif not site_dir or settings.edition == "private":  # a public site in -d may be meant for a commit
-        exclude_from_git(folder)
-
-    build = Build(policy)
-    # Either way, the old site is only replaced if the block below ends without an error.
-    new_site = add_generation(into) if into else replace_site(folder, Path(), project.docs)
-    with _saying_that_it_stopped(build), new_site as site:
-        with working("Building the site"):
-            warnings = load_engine(settings.engine).build_site(project, site, build)
-        if build.site.is_private:
-            prepare_for_disk(site, build.portfolio.site_url, has_folder_urls=not build.places.index)
-        if into:
-            from kubefolio.publish.files import finish_site  # noqa: PLC0415  # for nginx only
-
-            has_other_theme = not build.site.look
-            allow_styles(site, everywhere=has_other_theme)
-            allow_sources(site, settings.content_security_policy, with_styles=has_other_theme)
-            finish_site(site, into / "current/site")
-        elif has_our_look(site):  # other themes may load anything
-            add_policies(site, settings.content_security_policy)
-        # The next build keeps dotfiles that aren't recorded as built, such as the `.git` of a work tree.
-        dotfiles = tuple(sorted(path.name for path in site.glob(".*")))
-        record = msgspec.structs.replace(sum_up(build), hidden=dotfiles)
-        write_record(record, site.parent if into else site)
-        pages = len(list_pages(site))
-        remove_seal(site)  # docs/ may have a copy
-        if not into and _is_fit_to_publish(build, record):
-            add_seal(site)
+    folder = Path(site_dir) if site_dir else project.output_dir
+    build = Build(Policy(is_strict=is_strict, stays_online=not is_strict, accepts_loss=accepts_loss, site_dir=site_dir))
+    with _saying_that_it_stopped(build):
+        warnings, pages = _build_for_nginx(project, build, into) if into else _build_in_folder(project, build, folder)
 
     show([ResultLine("warning", warning) for warning in warnings], err=True)
     if build.left_out.private:
         from kubefolio.cli.advice.old_builder import examine_builders  # noqa: PLC0415  # few sites need it
 
         show(list(examine_builders(build.left_out)), err=True)
-    return _describe_build(build, settings, pages, into or _locate(folder))
+    return _describe_build(build, project.settings, pages, into or _locate(folder))
+
+
+def _build_in_folder(project: Project, build: Build, folder: Path) -> tuple[tuple[str, ...], int]:
+    """Replace the site in a folder, and return the warnings and the number of pages."""
+    new_site = build.new_site = NewSite(project.folder)
+    try:
+        is_configured = folder.resolve() == project.site_dir.resolve()
+        new_site.aim(folder, project, is_configured=is_configured)
+        build.policy = _compare_with(read_record(folder), build.policy)
+        site = new_site.folder
+        warnings = _run_engine(project, build, site)
+        if has_our_look(site):  # other themes may load anything
+            add_policies(site, project.settings.content_security_policy)
+        pages = len(list_pages(site))
+        record = sum_up(build)
+        if not (build.policy.site_dir or build.site.is_private):  # a public site in -d may be meant for a commit
+            exclude_from_git(folder)
+        new_site.publish(record, is_sealed=_is_fit_to_publish(build, record))
+    finally:
+        new_site.discard()
+    return warnings, pages
+
+
+def _build_for_nginx(project: Project, build: Build, into: Path) -> tuple[tuple[str, ...], int]:
+    """Add a generation to the folder that nginx serves, and return the warnings and the number of pages."""
+    from kubefolio.publish.files import finish_site  # noqa: PLC0415  # for nginx only
+
+    refuse_among_pages(into, project)
+    if project.is_private_copy:
+        refuse_inside_site(into, project)
+    before = read_record(into / "current")
+    build.policy = _adapt_to_nginx(_compare_with(before, build.policy), into, serves_public_site=before.is_public)
+    with add_generation(into) as site:
+        copy_committed_history(project)
+        warnings = _run_engine(project, build, site)
+        has_other_theme = not build.site.look
+        allow_styles(site, everywhere=has_other_theme)
+        allow_sources(site, project.settings.content_security_policy, with_styles=has_other_theme)
+        finish_site(site, into / "current/site")
+        write_record(sum_up(build), site.parent)
+        remove_seal(site)  # docs/ may have a copy
+        return warnings, len(list_pages(site))
+
+
+def _run_engine(project: Project, build: Build, site: Path) -> tuple[str, ...]:
+    """Build and scan a site in an empty folder, and return the warnings."""
+    with working("Building the site"):
+        warnings: tuple[str, ...] = load_engine(project.settings.engine).build_site(project, site, build)
+    if build.site.is_private:
+        prepare_for_disk(site, build.portfolio.site_url, has_folder_urls=not build.places.index)
+    return warnings
+
+
+def _compare_with(before: BuildRecord, policy: Policy) -> Policy:
+    """Return the policy of a build that mustn't have less data than the site with this record."""
+    return replace(policy, readable_before=before.readable, ids_before=before.cluster_ids)
 
 
 def _is_fit_to_publish(build: Build, record: BuildRecord) -> bool:

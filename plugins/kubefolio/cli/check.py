@@ -34,7 +34,6 @@ from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN, Report
 from kubefolio.privacy.known import ORDER
-from kubefolio.publish.leftover import describe_private_leftover
 from kubefolio.support.front_matter import find_front_mistakes
 from kubefolio.support.problems import Problem, Severity
 
@@ -74,7 +73,7 @@ def check_command(
     is_git_hook = skip_site and not folder
     commit = CommitCheck(load_project(CONFIG)) if is_git_hook else None
     site = commit.site if commit else open_site()
-    site_dir = folder or site.project.site_dir
+    site_dir = folder or site.project.output_dir
     only_owner_reads = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
     reminds_of_names = strict or not is_git_hook  # a Git hook would repeat the reminder at each commit
     shows_weak_points = private or only_owner_reads
@@ -156,9 +155,6 @@ def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[ResultLine]:
         return
     if site.settings.edition == "private":
         yield ResultLine("skipped", f"{folder} isn't scanned: it has private data on purpose", "Site")
-        return
-    if leftover := describe_private_leftover(folder):  # the site is public, but its last build was a private one
-        yield ResultLine("error", leftover, "Site", next="kubefolio build")
         return
 
     required_paths = _list_required_paths(site, folder)

@@ -20,6 +20,8 @@ class Policy:
     """Only private data stops the build, or a site that can't be built."""
     is_serving: bool = False
     """It's a preview: facts are reused between builds, and nothing is recorded or signed."""
+    shared_host: str = ""
+    """The address of a preview that other computers can open; otherwise empty."""
     accepts_loss: bool = False
     """The new site may lack what can't be read any more."""
     readable_before: Mapping[str, Collection[str]] = field(default_factory=dict)

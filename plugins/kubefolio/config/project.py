@@ -8,11 +8,20 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+import yaml
 
 from kubefolio.config.load import load_settings
-from kubefolio.config.mkdocs_yml import PLUGIN, locate_config, locate_options, read_config_file, select_options
+from kubefolio.config.mkdocs_yml import (
+    PLUGIN,
+    find_options,
+    locate_config,
+    locate_options,
+    read_config_file,
+    select_options,
+)
 from kubefolio.config.settings import Settings
 from kubefolio.support.frozen import frozen
+from kubefolio.support.yaml_nodes import child
 
 
 @frozen
@@ -39,8 +48,29 @@ class Project:
 
     @property
     def site_dir(self) -> Path:
-        """Return the folder that gets the built site, unless the command names another."""
+        """Return the folder that the owner uploads."""
         return self.folder / str(self.config.get("site_dir") or "site")
+
+    @property
+    def private_site_dir(self) -> Path:
+        """Return the folder for the private edition of a public site."""
+        return self.folder / "site-private"
+
+    @property
+    def is_private_copy(self) -> bool:
+        """Return whether a flag or a variable asks for the private edition, of a site that's otherwise public."""
+        if self.settings.edition != "private":
+            return False
+        for _, options in find_options(self.config_file):
+            edition = child(options, "edition")
+            if edition and edition.tag == "!ENV":  # without its variables, it has its last item
+                return not (isinstance(edition, yaml.SequenceNode) and edition.value[-1].value == "private")
+        return self.options_of().get("edition") != "private"
+
+    @property
+    def output_dir(self) -> Path:
+        """Return the folder that gets this edition, unless the command names another."""
+        return self.private_site_dir if self.is_private_copy else self.site_dir
 
     @property
     def published_folders(self) -> list[Path]:

@@ -1,7 +1,7 @@
 """Connect the pipeline to a site generator, which the code calls an *engine*.
 
 Read `mkdocs.plugin.KubefolioPlugin` first, which calls the steps of `pipeline.build.Build` from MkDocs' events,
-and then `mkdocs.gate.GatePlugin`, which scans the finished site. ProperDocs runs the same plugins.
+and then `mkdocs.output.OutputPlugin`, which scans and moves the finished site. ProperDocs runs the same plugins.
 
 Zensical can't run our plugins, but it does run Markdown extensions and macros. So `zensical.site.build_site` writes a
 temporary workspace with the owner's pages and the generated ones, and fills in claims and measures through those.

@@ -13,10 +13,10 @@
     generate_pages          placement.py           writes our pages; the engine then renders all pages
     judge_written           rules.py               reports failed claims and mistakes in the owner's pages
     check_built             scan.py                scans the finished files for private data
-    replace_site            publish/folders.py     replaces the old site; with `--into`, `add_generation` does
+    publish                 publish/new_site.py    replaces the old site; with `--into`, `add_generation` does
 
-A command takes the first and the last step, and `build.Build` the others, as an engine calls it. Plain `mkdocs build`
-writes in place, and only scans if the site lists the gate. `check` and `review` try a build without `judge_data`.
+A command takes the first and the last step, and `build.Build` the others, as an engine calls it. Under MkDocs' own
+commands, our plugins take those two as well. `check` and `review` try a build without `judge_data`.
 `doctor` and `readme` stop after `measure_site`, and `build --markdown` then writes our pages, unjudged and unscanned.
 `snapshot` and `diff` only call `read_clusters` and, for public facts, `make_edition`.
 

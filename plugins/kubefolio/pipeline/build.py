@@ -32,8 +32,11 @@ from kubefolio.pipeline import placement, rules, scan, steps
 from kubefolio.pipeline.inputs import KeptResults, WatchedFiles
 from kubefolio.pipeline.rules import ProblemLog
 from kubefolio.pipeline.steps import SiteFacts
+from kubefolio.pipeline.withholding import withhold_leaks
 from kubefolio.privacy.findings import Leak
 from kubefolio.privacy.gate import Exempt, Report
+from kubefolio.publish.new_site import NewSite
+from kubefolio.publish.swap import restore_site_folder
 from kubefolio.rendering.components.links import Places
 from kubefolio.rendering.components.notice import PageOptions, mark_if_private
 from kubefolio.rendering.markdown_extension import Prose
@@ -59,6 +62,9 @@ class Build:
     """Which pages are generated, and in which folder."""
     main: Build | None = None
     """For a translation, the build of the main site, whose facts, policy and log it uses. Otherwise, None."""
+
+    new_site: NewSite | None = None
+    """What will replace the site's folder. A preview, a trial and a build for nginx have none."""
 
     # The results of `begin`.
     setup: Setup | None = None
@@ -97,7 +103,7 @@ class Build:
         self,
         project: Project,
         language: str,
-        exceptions: tuple[Exempt, ...] | None,
+        exceptions: tuple[Exempt, ...],
         *published: Path,
         look: bool = True,
     ) -> None:
@@ -106,7 +112,7 @@ class Build:
         Args:
             project: The owner's site.
             language: The code of the language that this site is built in.
-            exceptions: The `exempt` entries for the scan, or None if the scan doesn't run.
+            exceptions: The `exempt` entries for the scan.
             *published: The folders that get published, which must not contain the alias key.
             look: Whether the site has kubefolio's design.
         """
@@ -116,6 +122,10 @@ class Build:
             self._follow_in_preview(project)
         self.places = replace(self.places, folder=project.settings.prefix, only=project.settings.only)
 
+        for folder in (project.site_dir, project.private_site_dir):  # whichever command follows a killed build
+            restore_site_folder(folder)
+        if self.new_site:
+            published = (*published, self.new_site.target)
         steps.refuse_exposed_secrets(project, published)  # before reading, which may create the alias key
         setup = steps.set_up(project, language=language, places=self.places, exceptions=exceptions, look=look)
         self.setup = setup
@@ -180,8 +190,12 @@ class Build:
 
         Call it after the engine and all its plugins have finished. It first removes private pages' attachments.
         """
+        if self.new_site:
+            self.new_site.gather(site, is_pushed=self.policy.is_gh_deploy)
         self.report(self.left_out.remove_attachments(site))
         self.leaks = scan.check_built(self.measured, self.claims, self.policy, site, expected, self.report)
+        if self.policy.shared_host:
+            withhold_leaks(site, self.leaks, self.settings.decisions.text)
         is_for_visitors = not (self.site.is_private or self.policy.is_serving)
         if is_for_visitors:  # name the files that the last build didn't publish, since one may be private
             self.public_files = PublicFiles(self.left_out, site, find_memory(self.project, self.policy))

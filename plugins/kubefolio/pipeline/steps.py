@@ -83,16 +83,14 @@ def refuse_exposed_secrets(project: Project, published: Sequence[Path]) -> None:
             refuse_links_out(folder, project.folder)
 
 
-def set_up(
-    project: Project, *, language: str, places: Places, exceptions: tuple[Exempt, ...] | None, look: bool
-) -> Setup:
+def set_up(project: Project, *, language: str, places: Places, exceptions: tuple[Exempt, ...], look: bool) -> Setup:
     """Return all that the owner's files say about a site, before any source is read.
 
     Args:
         project: The owner's site.
         language: The code of the language that it's built in.
         places: Which pages are generated, and in which folder.
-        exceptions: What the scan accepts, which a page lists; None if the scan doesn't run.
+        exceptions: What the scan accepts, which a page lists.
         look: Whether the engine's theme can have kubefolio's design.
     """
     settings = project.settings

@@ -18,8 +18,9 @@ from pathlib import Path
 
 from kubefolio.config.mkdocs_yml import list_config_files
 from kubefolio.privacy.decisions import FILE
-from kubefolio.publish.folders import LONGEST_BUILD_S, add_generation
+from kubefolio.publish.generations import add_generation
 from kubefolio.publish.record import read_record
+from kubefolio.publish.work_folders import LONGEST_BUILD_S
 from kubefolio.support.files import write_whole
 
 _RESTORED = "restored-from"

@@ -16,10 +16,10 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 
 from kubefolio.collect.reading.last_data import find_volume
 from kubefolio.config.overrides import export_overrides
-from kubefolio.publish.folders import LONGEST_BUILD_S
 from kubefolio.publish.kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.publish.memory import OWN_CGROUP, wait_within_limit
 from kubefolio.publish.record import read_record
+from kubefolio.publish.work_folders import LONGEST_BUILD_S
 from kubefolio.support.processes import kill_tree
 
 _RETRY_S = 60.0

@@ -26,7 +26,7 @@ class BuildRecord(msgspec.Struct, frozen=True):
     is_public: bool = False
     """Whether the site is the public edition."""
     hidden: tuple[str, ...] = ()
-    """The site's own files and folders that begin with a dot. The next build keeps all others."""
+    """The site's own files whose paths begin with a dot, or folders with only such. The next build keeps all others."""
     is_site_starting: bool = False
     """Whether the build saw the site's own pods starting, so that another should follow soon."""
     cluster_ids: dict[str, str] = {}

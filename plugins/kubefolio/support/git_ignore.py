@@ -14,35 +14,43 @@ from pathlib import Path
 from kubefolio.support.files import package_path, write_together, write_whole
 from kubefolio.support.programs import run
 
-_EVERYTHING = b"*\n"
+IGNORE_FILE = ".gitignore"
+OUR_IGNORE_MARK = b"# Written by kubefolio, since these files may have private data.\n"
+"""The first line of a `.gitignore` that isn't the owner's."""
+IGNORE_EVERYTHING = OUR_IGNORE_MARK + b"*\n"
 _write_bytecode = SourceFileLoader.set_data
 
 
 def ignore_folder(folder: Path) -> None:
     """Give a folder that's all ours a `.gitignore` for everything in it."""
-    marker = folder / ".gitignore"
+    marker = folder / IGNORE_FILE
     if not (marker.is_file() and marker.stat().st_size):
-        write_whole(marker, _EVERYTHING, mode=0o644)
+        write_whole(marker, IGNORE_EVERYTHING, mode=0o644)
+
+
+def is_in_repository(folder: Path) -> bool:
+    """Return whether a folder, which needn't exist, is in a work tree. It's quicker than asking Git."""
+    return any((each / ".git").exists() for each in (folder, *folder.parents))
 
 
 def exclude_from_git(path: Path) -> None:
-    """List a file or a folder in the repository's `info/exclude`, unless Git ignores or tracks it already."""
+    """List a folder in the repository's `info/exclude`, unless Git ignores or tracks it already."""
     path = path.resolve()
-    if Path.cwd().is_relative_to(path) or not any((folder / ".git").exists() for folder in path.parents):
+    if Path.cwd().is_relative_to(path) or not is_in_repository(path.parent):
         return
     folder = next(filter(Path.is_dir, path.parents))
     name = path.relative_to(folder).as_posix()
     git = ("git", "-C", str(folder))
     if run(*git, "check-ignore", f"./{name}/") or run(*git, "--literal-pathspecs", "ls-files", "--", name):
         return
-    _add_local_rule(folder, name, "exclude", "")
+    add_local_rule(folder, name, "exclude", "")
 
 
 def merge_by_union(file: Path) -> None:
     """Make Git keep both sides' lines of a file when this clone merges it, unless an attribute says how already."""
     file = file.resolve()
     if _read_attribute(file, "merge") == "unspecified":
-        _add_local_rule(file.parent, file.name, "attributes", " merge=union")
+        add_local_rule(file.parent, file.name, "attributes", " merge=union")
 
 
 def converts_line_ends(file: Path) -> bool:
@@ -61,7 +69,7 @@ def keep_line_ends(file: Path) -> None:
     if _read_attribute(file, "text", "-c", f"core.attributesFile={os.devnull}") == "unset":
         return
     attributes = file.with_name(".gitattributes")
-    rule = _spell_rule(file.name, " -text")
+    rule = spell_rule(file.name, " -text")
     content = attributes.read_bytes() if attributes.exists() else b""
     if content.splitlines()[-1:] == [rule]:  # there's no repository yet
         return
@@ -77,17 +85,17 @@ def _read_attribute(file: Path, attribute: str, *options: str) -> str:
     return answer.rpartition(": ")[2]
 
 
-def _spell_rule(path: str, attribute: str) -> bytes:
+def spell_rule(path: str, attribute: str = "") -> bytes:
     """Return a line for Git that's about exactly this path."""
     pattern = re.sub(r"[][*?\\]", r"\\\g<0>", f"/{path}").replace(" ", "[[:space:]]")
     return f"{pattern}{attribute}".encode(errors="surrogateescape")
 
 
-def _add_local_rule(folder: Path, name: str, rules: str, attribute: str) -> None:
+def add_local_rule(folder: Path, name: str, rules: str, attribute: str) -> None:
     """Add a line about a path below a folder to the repository's `info/exclude` or `info/attributes`."""
     answer = run("git", "-C", str(folder), "rev-parse", "--git-path", f"info/{rules}", "--show-prefix")
     path, _, prefix = answer.partition("\n")
-    rule = _spell_rule(f"{prefix}{name}", attribute)
+    rule = spell_rule(f"{prefix}{name}", attribute)
     file = folder / path
     with suppress(OSError):  # a read-only clone, or no Git: nothing is committed there
         lines = file.read_bytes().splitlines() if file.exists() else []

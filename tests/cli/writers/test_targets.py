@@ -52,7 +52,7 @@ def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
     site = make_site(tmp_path, idle)
     site.write("mkdocs.yml", uncomment(site.read("mkdocs.yml")))
     site.succeed("build", "--private")
-    home = site.read("site/index.html")
+    home = site.read("site-private/index.html")
     assert "One target&#46; Met&#46;" in home
     assert "1 more is stopped" in home
 
@@ -61,7 +61,7 @@ def test_an_application_that_is_scaled_to_zero_is_no_miss(tmp_path):
     config = site.read("mkdocs.yml").replace("      engine:", "      measures: measures.yml\n      engine:")
     (tmp_path / "mine/mkdocs.yml").write_text(config)
     site.succeed("build", "--private")
-    assert "more is stopped" not in site.read("site/index.html"), "the owner's measure may count anything"
+    assert "more is stopped" not in site.read("site-private/index.html"), "the owner's measure may count anything"
 
 
 def test_a_target_that_is_missed_today_is_only_a_comment(tmp_path):

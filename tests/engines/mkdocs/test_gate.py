@@ -27,7 +27,7 @@ def with_gate(**options: object) -> list[object]:
     return [*GATE, {"kubefolio/gate": options}]
 
 
-def test_private_data_in_a_hand_written_page_stops_the_build_and_removes_the_site(
+def test_private_data_in_a_hand_written_page_stops_the_build_and_leaves_the_folder(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     config = write_site(tmp_path, {"runbook.md": "# Runbook\n\nssh 192.168.7.20\n"}, with_gate())
@@ -39,7 +39,7 @@ def test_private_data_in_a_hand_written_page_stops_the_build_and_removes_the_sit
     assert "docs/runbook.md:3: private-address" in caplog.text
     assert "the new site was refused" in caplog.text
     assert "192.168.7.20" not in caplog.text
-    assert [path.name for path in site.iterdir()] == [".git"]
+    assert sorted(path.name for path in site.iterdir()) == [".git", ".well-known"]
 
 
 @pytest.mark.slow
@@ -89,7 +89,7 @@ def test_an_aborted_build_leaves_no_unscanned_files(tmp_path: Path) -> None:
     (overrides / "main.html").write_text('{% extends "base.html" %}{% block content %}{{ 1 // 0 }}{% endblock %}')
     with pytest.raises(ZeroDivisionError):
         build_site(config)
-    assert list((tmp_path / "site").iterdir()) == []
+    assert not list(tmp_path.rglob("404.html"))
 
 
 @pytest.mark.slow
@@ -143,7 +143,7 @@ def test_only_the_preview_of_an_existing_site_lacks_the_themes_unused_files(tmp_
 @pytest.mark.parametrize(
     ("plugins", "message"),
     [
-        (["kubefolio/gate"], "needs kubefolio before it"),
+        (["kubefolio/gate"], "needs kubefolio in"),
         (with_gate(exempt=[{"file": "**"}]), "kubefolio/gate: exempt"),
     ],
 )
@@ -178,15 +178,12 @@ def test_tracked_private_snapshot_stops_any_build(tmp_path: Path, caplog: pytest
 
 
 @pytest.mark.slow
-def test_public_build_without_the_gate_warns(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    write_snapshot(scenario("healthy"), tmp_path / "private.json")
-    written = write_site(tmp_path, {}, [{"kubefolio": {"snapshot": str(tmp_path / "private.json")}}])
-    build_site(written)
-    assert "nothing scans this site for private data. Add kubefolio/gate" in caplog.text
-    config = load_config(str(written))
-    config.plugins.on_startup(command="gh-deploy", dirty=False)
+@pytest.mark.parametrize("plugins", [GATE, ["kubefolio/gate", *GATE]], ids=["unlisted", "first"])
+def test_a_site_is_scanned_wherever_the_gate_is(tmp_path, caplog, plugins):
     with pytest.raises(Abort):
-        build(config)
+        build_site(write_site(tmp_path, {"runbook.md": "ssh 192.168.7.20\n"}, plugins))
+    assert "docs/runbook.md:1: private-address" in caplog.text
+    assert not (tmp_path / "site").exists()
 
 
 def test_gh_deploy_refuses_the_private_edition(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
@@ -204,6 +201,7 @@ def test_a_dirty_build_keeps_no_page_of_the_last_one(tmp_path: Path) -> None:
     old_page = tmp_path / "site/applications/zorg/index.html"
     old_page.parent.mkdir(parents=True)
     old_page.write_text("zorg")
+    (tmp_path / "site/index.html").write_text("old")
     config.plugins.on_startup(command="build", dirty=True)
     build(config, dirty=True)
     assert not old_page.exists()

@@ -37,7 +37,7 @@ def build_sites(seed, folder):
     edition = [] if seed % 4 == 3 else ["--private"]
     for name, look in LOOKS.items():
         _configure(folder, seed, options | look | {"snapshot": "private.json"}, site_dir=name)
-        run(folder, "build", "--no-strict", *edition)
+        run(folder, "build", "--no-strict", "-d", name, *edition)
     return {name: folder / name for name in LOOKS}
 
 

@@ -74,6 +74,6 @@ def build(server, dump, tmp_path_factory):
         site.write("mkdocs.yml", json.dumps(config))
         site.write("docs/index.md", "# Home\n")
         site.succeed("build", "--private")
-        return site.folder / "site"
+        return site.folder / "site-private"
 
     return build_variant

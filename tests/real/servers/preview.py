@@ -59,9 +59,9 @@ class Preview:
 
 
 @contextlib.contextmanager
-def serve(folder, module, *command, engine="mkdocs"):
-    """Run a command such as `mkdocs serve` in a folder."""
-    address = f"{LOOPBACK}:{free_port()}"
+def serve(folder, module, *command, engine="mkdocs", host=LOOPBACK):
+    """Run a command such as `mkdocs serve` in a folder. Only name another host inside a network namespace."""
+    address = f"{host}:{free_port()}"
     terminal, keys = pty.openpty()
     with tempfile.NamedTemporaryFile() as log:
         arguments = [*forked(module, engine), *command, "-a", address]

@@ -226,7 +226,7 @@ def test_forbidden_resources_are_listed_with_the_reason() -> None:
 def test_gate_exceptions_are_listed_without_their_values(language: str, title: str, none: str) -> None:
     allowed = Exempt("about/*", "email", "me@arken.dev", "how to reach me")
 
-    def data(exceptions: tuple[Exempt, ...] | None, edition: str = "public") -> str:
+    def data(exceptions: tuple[Exempt, ...], edition: str = "public") -> str:
         site = PageOptions(edition, language=language, exceptions=exceptions)
         return next(
             seen(file.content).text for file in render(scenario("healthy"), site) if file.path == "data/index.md"
@@ -237,7 +237,7 @@ def test_gate_exceptions_are_listed_without_their_values(language: str, title: s
     assert all(part in listed for part in ("about/*", "email", "how to reach me"))
     assert "me@arken.dev" not in listed
     assert none in data(())
-    assert title not in data(None) + data((allowed,), "private")
+    assert title not in data((allowed,), "private")
 
 
 def test_old_facts_are_marked_on_every_page() -> None:

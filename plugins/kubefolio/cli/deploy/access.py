@@ -9,7 +9,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from kubefolio.cli.deploy.argocd import SiteApplication, read_application
-from kubefolio.cli.deploy.edition import find_edition, read_effective_values
+from kubefolio.cli.deploy.edition import find_edition, read_default_edition, read_effective_values
 from kubefolio.cli.deploy.planned import add_planned
 from kubefolio.cli.deploy.values import has_route
 from kubefolio.cli.deploy.writers.layout import find_values
@@ -37,17 +37,17 @@ _TO_FOLLOW = "It may lead there even so, now or later. Remove it, or check again
 def check_access(facts: FactSet) -> Iterator[ResultLine]:
     """Yield who reaches the release, now or once its values are synced; nothing if it serves the public site."""
     values = read_effective_values()
+    if values.get("mode", "live") == "live" and not values.get("edition") and read_default_edition() == "private":
+        text = (
+            "names no edition, and mkdocs.yml says private, so the pod builds nothing. Set edition: public or private"
+        )
+        yield ResultLine("error", text, file=find_values())
     if find_edition(values) == "public":
         return
     site = read_application()
     yield _check_internet(site, values, facts)
     policy = read_section(values, "networkPolicy")
-    if not values.get("edition"):
-        text = (
-            "names no edition, so the pod builds the private site, as mkdocs.yml says. Set edition: public or private"
-        )
-        yield ResultLine("warning", text, file=find_values())
-    elif has_route(values) and not policy.get("from"):
+    if has_route(values) and not policy.get("from"):
         text = "a route to the private site needs the namespace of your gateway's pods. Set networkPolicy.from"
         yield ResultLine("error", text, file=find_values())
     if platform(facts).enforces_policies is False:

@@ -31,9 +31,7 @@ def find_edition(values: dict[str, Any]) -> str:
         raise SettingsError(f"{find_values()}: edition: write public or private")
     if edition == "private" and not is_live:
         raise SettingsError(f"{find_values()}: only a pod builds the private site. Set mode: live, or edition: public")
-    if not is_live:
-        return "public"
-    return edition or read_default_edition()
+    return edition or "public"
 
 
 def read_effective_values() -> dict[str, Any]:

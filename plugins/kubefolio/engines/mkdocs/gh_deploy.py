@@ -2,16 +2,12 @@
 
 import os
 from dataclasses import replace
-from pathlib import Path
 
-import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 
 from kubefolio.collect.policy import Policy
 from kubefolio.collect.reading.losses import ACCEPT_LOSS
-from kubefolio.pipeline.build import Build
-from kubefolio.pipeline.outcome import sum_up
-from kubefolio.publish.record import RECORD, parse_record, read_record, write_record
+from kubefolio.publish.record import RECORD, parse_record
 from kubefolio.support.programs import run
 from kubefolio.support.terminal import is_ci_job
 
@@ -37,8 +33,3 @@ def compare_with_branch(policy: Policy, config: MkDocsConfig) -> Policy:
         readable_before=record.readable,
         ids_before=record.cluster_ids,
     )
-
-
-def leave_record(build: Build, site: Path) -> None:
-    """Write the record that gets pushed with a site."""
-    write_record(msgspec.structs.replace(sum_up(build), hidden=read_record(site).hidden), site)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import socket
+import sys
 import time
 import traceback
 from collections.abc import Callable, Collection, Iterable, Iterator
@@ -11,6 +12,7 @@ from contextlib import contextmanager
 from functools import partialmethod, wraps
 from pathlib import Path
 from threading import Thread
+from types import FrameType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from jinja2 import Environment, FileSystemLoader
@@ -44,6 +46,13 @@ def run_last(config: MkDocsConfig, event: str, plugins: Collection[object]) -> N
     config.plugins.events[event].sort(key=lambda method: getattr(method, "__self__", None) in plugins)
 
 
+def add_unlisted(config: MkDocsConfig, name: str, plugin: object) -> None:
+    """Give a plugin its events without an entry in `plugins`, where some others want to be the last."""
+    for attribute in vars(type(plugin)):
+        if attribute.startswith("on_"):
+            config.plugins._register_event(attribute.removeprefix("on_"), getattr(plugin, attribute), name)  # noqa: SLF001
+
+
 def run_first(config: MkDocsConfig, event: str, listener: Callable[..., object]) -> None:
     """Let a function have an event before all plugins."""
     config.plugins.events[event].insert(0, listener)
@@ -54,12 +63,53 @@ def run_after_all(config: MkDocsConfig, event: str, listener: Callable[..., obje
     config.plugins.events[event].append(listener)
 
 
-def is_reloading() -> bool:
-    """Return whether the caller runs in a preview that will build again. No event tells of `--no-livereload`."""
-    for frame, _ in traceback.walk_stack(None):
-        if frame.f_code.co_name == "serve" and frame.f_globals["__name__"].endswith(".commands.serve"):
-            return bool(frame.f_locals.get("livereload"))
-    return False
+class Preview(NamedTuple):
+    """How `mkdocs serve` was started."""
+
+    host: str
+    """The address that it listens on, whatever `dev_addr` says by now."""
+    is_reloading: bool
+
+
+def find_preview() -> Preview | None:
+    """Return the preview that the caller runs in. No event tells of `--no-livereload`, and `--clean` says "build"."""
+    for frame in _list_callers("commands.serve", "serve"):
+        dev_addr = frame.f_locals["config"].dev_addr  # of the first build
+        return Preview(frame.f_locals.get("host", dev_addr.host), bool(frame.f_locals["livereload"]))
+    return None
+
+
+def count_running_builds(config: MkDocsConfig) -> int:
+    """Return in how many builds of a configuration the caller runs.
+
+    That's two while mkdocs-static-i18n builds another language, and none if mike only wants to know the options.
+    """
+    return sum(frame.f_locals["config"].plugins is config.plugins for frame in _list_callers("commands.build", "build"))
+
+
+def is_run_by_command() -> bool:
+    """Return whether the running build is the one of MkDocs' command. Other programs may never send `on_shutdown`."""
+    caller = next(_list_callers("commands.build", "build")).f_back
+    return caller is not None and caller.f_code.co_name in ("build_command", "gh_deploy_command")
+
+
+def will_abort() -> bool:
+    """Return whether the running build is strict and has had a warning. MkDocs only stops it after the last event."""
+    frame = next(_list_callers("commands.build", "build"))
+    return bool(frame.f_locals["warning_counter"].get_counts())
+
+
+def _list_callers(module: str, function: str) -> Iterator[FrameType]:
+    """Yield the running calls of a function of MkDocs or ProperDocs, the innermost first."""
+    for frame, _ in traceback.walk_stack(sys._getframe()):  # noqa: SLF001
+        if frame.f_code.co_name == function and frame.f_globals["__name__"].endswith(f"docs.{module}"):
+            yield frame
+
+
+def names_site_dir(config: MkDocsConfig) -> bool:
+    """Return whether the command has named a folder, as with `-d`. It may be the one that `mkdocs.yml` names too."""
+    layers = vars(config)["_Config__user_configs"]  # the file's options, and then the command's
+    return len(layers) > 1 and "site_dir" in layers[-1]
 
 
 def replace_builder(server: LiveReloadServer, builder: Callable[[], None]) -> None:

@@ -11,6 +11,7 @@ import tempfile
 import time
 import traceback
 from collections.abc import Callable, Sequence
+from http import HTTPStatus
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -43,6 +44,7 @@ _PAUSE_S = 1.0
 _SETTLE_S = 0.2
 """For how long a file may be missing or empty while an editor saves it."""
 _STEP_S = 0.01
+_NOT_FOUND = "404.html"
 _SEARCH_INDEX = "search_index.json"
 """It changes with every saved text, which isn't worth a second reload."""
 
@@ -75,6 +77,9 @@ class PreviewBuilder:
         """What the served site was made from."""
         self._shows_pending_metrics = build.edition.has_pending_metrics
         self._told_reasons: set[str] = set()
+        self._not_found_page = read_if_there(self._site / _NOT_FOUND)
+        # MkDocs would read that page from the folder at any time, also before a running build has scanned it.
+        server.error_handler = lambda code: self._not_found_page if code == HTTPStatus.NOT_FOUND else None
         self._boxes = MistakeBoxes(server)
         self._boxes.take_build(self._log.list_records(), list_built())
         poll_at_file_events(server)
@@ -159,7 +164,8 @@ class PreviewBuilder:
             raise NeedsBuildError("the data is due to be read again")
         for page, html in replaced.items():
             path = page.relative_to(self._site).as_posix()
-            if not adds_private_text(build.edition, html, page.read_bytes()):
+            # The owner's own preview may go on showing what it showed, and needn't wait for a scan.
+            if not build.policy.shared_host and not adds_private_text(build.edition, html, page.read_bytes()):
                 continue
             if not build.kept.has_facts_for(build.measured) or build.scan(self._site, (), only=[path]).total:
                 raise NeedsBuildError("the saved page may have private data")
@@ -183,9 +189,10 @@ class PreviewBuilder:
                 _log_failure(error)
             self._boxes.failure = texts
             log.error("the build stopped, so the preview shows the last good version")  # noqa: TRY400
-            clean_directory(str(self._site))
+            shutil.rmtree(self._site, ignore_errors=True)  # also its dotfiles, which weren't scanned
             shutil.copytree(self._last_good, self._site, symlinks=True, dirs_exist_ok=True)
         else:
+            self._not_found_page = read_if_there(self._site / _NOT_FOUND)
             self._shows_pending_metrics = self._build.edition.has_pending_metrics
             self._boxes.take_build(self._log.list_records(), self._list_built())
 

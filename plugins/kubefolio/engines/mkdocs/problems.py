@@ -60,12 +60,12 @@ def report_invalid_references(prose: Prose, *, is_serving: bool) -> None:
 
 
 @contextmanager
-def stop_on_error(plugin: str = PLUGIN) -> Iterator[None]:
+def stop_on_error() -> Iterator[None]:
     """Turn our errors into the one that ends a build without a traceback."""
     try:
         yield
     except PublishError as error:
         last = error.problems[-1]  # the others are in the log
-        raise PluginError(f"{plugin}: {plain(last.text)}") from error
+        raise PluginError(f"{PLUGIN}: {plain(last.text)}") from error
     except KubefolioError as error:
         raise PluginError(str(error)) from error

@@ -26,7 +26,7 @@ def is_our_page(path: Path) -> bool:
 
 def replace_listed_files(folder: Path, contents: Mapping[str, bytes]) -> None:
     """Write files by their paths, and remove the others of earlier runs. The owner's files and links stay."""
-    for path in list(_find_earlier_files(folder)):
+    for path in list(find_earlier_files(folder)):
         if path.relative_to(folder).as_posix() not in contents:
             path.unlink(missing_ok=True)
             _remove_empty_parents(path, folder)
@@ -36,7 +36,7 @@ def replace_listed_files(folder: Path, contents: Mapping[str, bytes]) -> None:
         write_whole(folder / name, content, mode=0o644)
 
 
-def _find_earlier_files(folder: Path) -> Iterator[Path]:
+def find_earlier_files(folder: Path) -> Iterator[Path]:
     """Yield the listed pages that still have our mark, and the other listed files that nobody has changed."""
     try:
         hashes = msgspec.json.decode((folder / WRITTEN).read_bytes(), type=dict[str, str])

@@ -46,7 +46,7 @@ def join(folder, name, text):
 @pytest.mark.parametrize("form", YAML)
 def test_yaml_is_extended_in_any_form(tmp_path, form):
     config = yaml_load(join(tmp_path, "mkdocs.yaml", YAML[form]))
-    assert list(list_plugins(config)) == ["search", "kubefolio", "kubefolio/gate"]
+    assert list(list_plugins(config)) == ["search", "kubefolio"]
     assert config["nav"][1]["Cluster"][0] == "cluster/architecture/index.md"
     assert load_settings(tmp_path / "mkdocs.yml").sources.kubernetes
 
@@ -66,7 +66,7 @@ def test_inherited_plugins_and_the_owners_folder_stay(tmp_path):
     join(tmp_path, "mkdocs.yml", "INHERIT: base.yml\nnav:\n  - Cluster: cluster/index.md\n")
     with (tmp_path / "mkdocs.yml").open("rb") as file:
         config = yaml_load(file)
-    assert list(list_plugins(config)) == ["tags", "kubefolio", "kubefolio/gate"]
+    assert list(list_plugins(config)) == ["tags", "kubefolio"]
     assert config["nav"][1]["Live cluster"][0] == "live/architecture/index.md"
     assert "already has a site" in site.refuse("init", code=2)
 
@@ -74,7 +74,7 @@ def test_inherited_plugins_and_the_owners_folder_stay(tmp_path):
 def test_a_list_that_cannot_be_extended_changes_nothing(tmp_path):
     site = SmallSite(tmp_path)
     site.write("mkdocs.yml", "nav: [index.md]\nplugins: !ENV [PLUGINS, [search]]\n")
-    assert "- kubefolio/gate" in site.refuse("init", "--from", "-", code=2)
+    assert "- kubefolio:" in site.refuse("init", "--from", "-", code=2)
 
 
 def test_a_mistake_in_toml_has_its_line(tmp_path):

@@ -6,7 +6,6 @@ import subprocess
 import sys
 
 import pytest
-import urllib3
 
 from kubefolio.config.mkdocs_yml import GUARD
 from tests.engines.sites import SmallSite
@@ -59,21 +58,14 @@ def test_a_site_that_moves_to_zensical_later_stops_too(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_preview_is_as_before_and_its_cache_lets_no_build_pass(tmp_path):
+def test_the_plain_preview_stops_too_since_it_writes_to_the_sites_folder(tmp_path):
     site = write_site(tmp_path, "zensical.toml")
     site.succeed("init")
-    address = f"127.0.0.1:{free_port()}"
-    patience = urllib3.Retry(300, status_forcelist=[404, 503], backoff_factor=0.1, backoff_max=0.2)
-    with subprocess.Popen([*ZENSICAL, "serve", "--dev-addr", address], cwd=tmp_path) as server:
-        try:
-            page = urllib3.request("GET", f"http://{address}/", retries=patience).data.decode()
-        finally:
-            server.kill()
-    assert 'class="admonition note"' in page
-    assert "{{ 1 + 1 }} stays" in page
-    before = site.read_all()
-    assert_build_stops(tmp_path)
-    assert site.read_all() == before
+    command = [*ZENSICAL, "serve", "--dev-addr", f"127.0.0.1:{free_port()}"]
+    preview = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False, timeout=120)
+    assert preview.returncode == 1
+    assert "kubefolio serve" in preview.stderr
+    assert not (tmp_path / "site/index.html").exists()
     assert GUARD not in site.succeed("doctor")
 
 

@@ -118,7 +118,7 @@ def _describe_problem(problem: DocumentProblem) -> FileRow:
 
 def _list_exceptions(site: PageOptions) -> list[FileRow] | None:
     """Return the exemptions without the accepted values, which only those files may have."""
-    if site.is_private or site.exceptions is None:
+    if site.is_private:
         return None
     return [FileRow(exempt.file, exempt.kind, exempt.reason) for exempt in site.exceptions]
 

@@ -73,7 +73,7 @@ def build_pages(
         proofs=tuple(_list_proofs(page_data, pasts or {})),
         read_at=page_data.checked_at,
         further=_list_further_pages(overview),
-        signed=SIGNATURE in (page_data.site.exceptions or ()),
+        signed=SIGNATURE in page_data.site.exceptions,
         is_chosen=not page_data.site.shows_audit,
     )
     title = tr("How the numbers are checked")

@@ -14,7 +14,6 @@ from kubefolio.cli.setup.writers.join import toml_file, yaml_file
 from kubefolio.cli.setup.writers.join.setting import set_in_yaml
 from kubefolio.config.mistakes import refuse_unknown_plugins
 from kubefolio.config.mkdocs_yml import (
-    GATE_PLUGIN,
     GUARD,
     PLUGIN,
     list_config_files,
@@ -148,8 +147,6 @@ def _list_new_plugins(
     if guards_in_macros and "macros" not in list_plugins(config):
         plugins["macros"] = toml_file.GUARDING_MACROS
     plugins[PLUGIN] = dict(options)
-    if GATE_PLUGIN not in list_plugins(config):
-        plugins[GATE_PLUGIN] = None
     return plugins
 
 
