@@ -10,6 +10,7 @@ default:
 variables:
   SITE_IMAGE: $CI_REGISTRY_IMAGE/site
   BUILDER_IMAGE: $CI_REGISTRY_IMAGE/builder
+  GIT_DEPTH: "0" # past commits tell which files were private
 
 workflow:
   rules:
