@@ -7,7 +7,8 @@ import unicodedata
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
-from itertools import starmap
+from itertools import product, starmap
+from math import prod
 
 import msgspec
 
@@ -30,7 +31,9 @@ from kubefolio.support.frozen import frozen
 ORDER: tuple[Kind, ...] = ("address", "node", "registry", "git", "host", "domain")
 """If a value has several kinds, the first one counts."""
 UNAPPROVED = "the names that aren't approved"
-"""The origin of names that only generated files must not have: the owner's own pages may."""
+"""The origin of the names on which `public.yml` has no entry."""
+ABOVE_SITE = "the domain of the site"
+"""The origin of a domain that is public itself, while the other hosts in it aren't."""
 OF_HIDDEN = "a hidden application"
 MIN_LENGTH = 4
 FREE_LENGTH = 5
@@ -74,6 +77,11 @@ PLAIN_LABELS = frozenset(
 MATCHER = re.compile(rf"(?P<label>\w+|{STRING})(?P<sign>\s*(?:=~|!~|!=|=)\s*)(?P<value>{STRING})")
 """A label in a PromQL query, as in `namespace="web"`."""
 _UPSTREAM_MATCHERS = ('reporter="destination"', NOT_BOOT, NEITHER_BOOT_NOR_VOLUME)
+_APOSTROPHES = "'\u2019\u2018\u02bc\u00b4`"
+_TO_APOSTROPHE = str.maketrans(dict.fromkeys(_APOSTROPHES[:-1], "'"))
+_WITHOUT_STROKE = str.maketrans("øłđ\u0131", "oldi")
+_SPELLED_OUT = {"ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss", "æ": "ae", "ø": "oe", "å": "aa", "œ": "oe"}
+_MAX_TYPINGS = 64
 _HOST = re.compile(r"[\w-]+(?:\.[\w-]+)*")
 
 Finder = Callable[[str], Iterable[tuple[Kind, str]]]
@@ -96,7 +104,7 @@ class ScanNames(msgspec.Struct, frozen=True):
 
     private: tuple[KnownValue, ...] = ()
     unapproved: tuple[str, ...] = ()
-    """Names that the owner's own pages may have."""
+    """The keys of the names that aren't approved."""
     hidden_software: tuple[KnownValue, ...] = ()
 
 
@@ -111,15 +119,16 @@ class Known:
     """All nodes, even if their names are common words."""
 
 
-def find_known(found: Found, decisions: Decisions, listed: Iterable[str] = ()) -> Known:
+def find_known(found: Found, decisions: Decisions, listed: Iterable[str] = (), address: str = "") -> Known:
     """Return what's private in the texts of facts, and what the owner lists.
 
-    Common words, such as a node called `server`, aren't searched for in other texts.
+    Common words, such as a node called `server`, aren't searched for in other texts. `address` is the site's own
+    host, whose route makes nothing private.
     """
     publisher = Publisher(decisions)
     kinds = {kind: dict[str, str]() for kind in ORDER}
     finders: dict[str, Finder] = {
-        "hosts": lambda text: _hosts(text, publisher),
+        "hosts": lambda text: () if plain(text) == address else _hosts(text, publisher),
         "images": lambda text: _named("registry", image_host(text), publisher),
         "urls": lambda text: _named("git", url_host(text), publisher),
         "addresses": lambda text: _addresses(text, publisher),
@@ -135,13 +144,11 @@ def find_known(found: Found, decisions: Decisions, listed: Iterable[str] = ()) -
         for value, known_value in values.items()
         if is_distinctive(value) or _is_name_of_node(known_value)
     }
+    published = {plain(text) for text in decisions.names.publish}
+    values = {value: known_value for value, known_value in values.items() if value not in published}
     own = (text.strip().lower() for text in listed)
     values |= {value: KnownValue("value", value, "private_values") for value in own if value}
-    exempt = {plain(text) for text in decisions.names.publish}
-    return Known(
-        tuple(sorted(known_value for known_value in values.values() if known_value.value not in exempt)),
-        frozenset(kinds["node"]),
-    )
+    return Known(tuple(sorted(values.values())), frozenset(kinds["node"]))
 
 
 def is_distinctive(value: str) -> bool:
@@ -287,7 +294,9 @@ class KnownIndex:
 
 
 def _is_whole(known_value: KnownValue, lower: bytes, start: int, end: int) -> bool:
-    if known_value.kind == "value" and len(known_value.value) >= FREE_LENGTH:
+    # Without its accents, a name is often a part of an English word: `tomas` is in `customAssets`.
+    has_lost_accents = lower[start:end].isascii() and not known_value.value.translate(_TO_APOSTROPHE).isascii()
+    if known_value.kind == "value" and len(known_value.value) >= FREE_LENGTH and not has_lost_accents:
         return True
     before = lower[start - 1 : start] if start else b""
     if known_value.kind == "node" and not is_distinctive(known_value.value) and before != b"-":
@@ -304,10 +313,27 @@ def _build(forms: Iterable[tuple[bytes, KnownValue]]) -> tuple[Matcher | None, t
 
 def _cases(word: str) -> Iterable[bytes]:
     """Return a word in lowercase as bytes have it: other letters than A to Z stay as they are, in one part or two."""
-    if word.isascii():
+    if word.isascii() and "'" not in word:
         return (word.lower().encode(),)
-    cases = (word.lower(), word.capitalize(), word.upper())
+    typed = {word.lower(), *_list_typings(word.lower())}
+    cases = {case(each) for each in typed for case in (str, str.capitalize, str.title, str.upper)}
     return {unicodedata.normalize(form, spelling).encode().lower() for spelling in cases for form in ("NFC", "NFD")}
+
+
+def _list_typings(word: str) -> set[str]:
+    """Return a word with each kind of apostrophe, and with any of its accents left out."""
+    word = unicodedata.normalize("NFC", word).translate(_TO_APOSTROPHE)
+    choices = [{letter, _drop_accent(letter), _SPELLED_OUT.get(letter, letter)} for letter in word]
+    if prod(map(len, choices)) > _MAX_TYPINGS:
+        typings = {word, "".join(map(_drop_accent, word))}
+    else:
+        typings = set(map("".join, product(*choices)))
+    return {typing.replace("'", apostrophe) for typing in typings for apostrophe in _APOSTROPHES}
+
+
+def _drop_accent(letter: str) -> str:
+    bare = unicodedata.normalize("NFD", letter)[0]
+    return bare if bare.isascii() else letter.translate(_WITHOUT_STROKE)
 
 
 def spellings(known: KnownValue) -> Iterator[bytes]:
