@@ -206,8 +206,9 @@ def test_the_memory_of_1_7_0_still_tells(site):
 def test_a_build_without_a_past_says_so_once(site):
     commit(site)
     commit(site)
-    shallow = clone(site, "--depth=1")
-    assert [each.succeed("build").count("nothing tells") for each in (site, shallow, shallow)] == [0, 1, 0]
+    copy = clone(site)
+    shutil.rmtree(copy.folder / ".git")
+    assert [each.succeed("build").count("nothing tells") for each in (site, copy, copy)] == [0, 1, 0]
 
 
 def test_a_hook_gets_no_private_picture_even_if_a_public_one_has_its_name(site):

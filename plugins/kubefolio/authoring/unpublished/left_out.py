@@ -14,6 +14,7 @@ from kubefolio.authoring.page_files import PAGE_SUFFIXES, is_hidden
 from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import SiteFile, name_source
 from kubefolio.authoring.unpublished.attachments import remove_unused
+from kubefolio.authoring.unpublished.cut_history import describe_cut_history
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.unpublished.once_private import OncePrivate
 from kubefolio.authoring.unpublished.private import PrivateFiles
@@ -117,6 +118,13 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     _hold_back_former_attachments(past, files)
 
     obstacles = _describe_obstacles(past, files, exposed_pages)
+    # The owner's own preview publishes nothing, and neither does a command that only looks at the facts.
+    reaches_others = (
+        not main.site.is_private and not policy.is_inspection and (bool(policy.shared_host) or not policy.is_serving)
+    )
+    has_marks = files.paths or files.published or main.project.settings.private_docs.strip()
+    if reaches_others and has_marks and (cut := describe_cut_history(files.docs)):
+        obstacles.append(Problem(Severity.ERROR, cut))
     if main.site.is_private:  # it leaks nothing, so the owner only hears what would stop the public site
         remedy = "Until then, the public site can't be built"
         advice += (
@@ -183,12 +191,12 @@ def _describe_possible_leaks(past: OncePrivate, files: PrivateFiles) -> Iterator
             f"no commit shows that this was private, so a fresh clone would publish it: "
             f"{_name_files(private_only_here)}. Delete it, or move it into a private folder"
         )
-    # It's a first build without Git or in a shallow clone, as in CI. A site without private pages needs no warning.
+    # It's a first build without Git, or before the first commit. A site without private pages needs no warning.
     has_private_pages = any(path.endswith(PAGE_SUFFIXES) for path in files.paths)
     if has_private_pages and not past.has_past:
         yield (
             "without Git's history or an earlier build, nothing tells whether a public file used to be private. "
-            "In CI, fetch all commits without a filter, and give the build the .git folder"
+            "In CI, install Git, fetch all commits without a filter, and give the build the .git folder"
         )
 
 
