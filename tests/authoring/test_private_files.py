@@ -8,7 +8,7 @@ from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
 from kubefolio.authoring.menus import add_to_menu, prune_menu_files
-from kubefolio.authoring.own_texts import read_own_texts, read_prose
+from kubefolio.authoring.own_texts import read_prose
 from kubefolio.authoring.page_files import list_docs
 from kubefolio.authoring.unpublished.attachments import remove_unused
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
@@ -234,11 +234,11 @@ def test_a_public_page_may_not_include_a_private_one(tmp_path, include):
     assert list_mistakes(private) == {"part.inc: includes docs/a.md, which is private. Link to it instead"}
 
 
-def test_what_private_pages_mention_excuses_no_name_in_the_scan(tmp_path):
+def test_what_private_pages_mention_is_not_among_the_owners_prose(tmp_path):
     files = {"quill/a.md": "Quill", "b.md": "Kept [a](quill/a.md)"}
     read(tmp_path, files, "quill/", nav=[{"Quill": ["quill/a.md"]}])
     project = load_project(tmp_path / "mkdocs.yml")
-    texts = " ".join((*read_own_texts(project, tmp_path / "site"), *read_prose(project)))
+    texts = " ".join(read_prose(project))
     assert "Kept" in texts
     assert "quill" not in texts.lower()
 

@@ -170,7 +170,7 @@ def test_ci_logs_have_counts_and_aliases_but_no_names() -> None:
 def test_private_name_in_a_page_is_reported_with_its_line(folder: Path) -> None:
     write_snapshot(facts("acme-interview"), folder / "private.json")
     shown = type_in("h\n", "\n", "\n")
-    assert "docs/index.md:3: has a name that public.yml keeps private" in shown
+    assert "docs/index.md:3: has a name that your site keeps private" in shown
     result = run("check")
     assert (result.exit_code, "docs/index.md:3: name: a name" in result.output) == (1, True)
 

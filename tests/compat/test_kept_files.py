@@ -38,8 +38,9 @@ def test_the_scan_knows_the_cached_names_in_an_outage(cached_site, caplog):
     (cached_site / "dump.json").write_text("error: You must be logged in to the server\n")
     with (cached_site / "docs/index.md").open("a", encoding="utf-8") as page:
         page.write("I also run ledgerwood.\n")
-    run("build", "--no-strict", key=KEY)
-    assert "index.md:2: has a name that generated pages keep private" in caplog.text
+    result = run("build", "--no-strict", key=KEY)
+    assert result.exit_code == 1
+    assert "index.md:2: name: a name that your site keeps private" in caplog.text
 
 
 @pytest.mark.slow

@@ -341,20 +341,14 @@ def test_one_of_two_clusters_is_not_all_that_the_site_may_name(site, lab):
         assert "only some of the cluster's names" in site.succeed(command, "--from", "home")
 
 
-def test_build_warns_of_an_unpublished_name_as_check_does(site, lab):
+def test_build_stops_at_an_unpublished_name_as_check_does(site, lab):
     lab.objects["deployments"].append(describe_deployment("zorbledger"))
     site.write("docs/index.md", "# Home\n\nLast week, zorbledger was slow.\n")
     for command in ("check", "build"):
-        assert site.succeed(command).count("docs/index.md:3: has a name that generated pages keep private") == 1
-
-
-def test_no_command_says_nothing_private_of_a_site_with_an_unpublished_name(site, lab):
-    lab.objects["deployments"].append(describe_deployment("zorbledger"))
-    site.write("docs/index.md", "# Home\n\nLast week, zorbledger was slow.\n")
-    for command in ("build", "check"):
-        output = site.succeed(command)
-        assert "Your own pages name something that generated pages keep private" in output
-        assert "nothing private" not in output
+        outcome = site.run(command)
+        assert outcome.code == 1
+        assert outcome.output.count("docs/index.md:3: name: a name that you haven't published") == 1
+        assert "zorbledger" not in outcome.output
 
 
 # --- a cluster that was installed again

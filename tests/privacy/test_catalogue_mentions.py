@@ -10,7 +10,8 @@ import pytest
 import yaml
 
 from benchmarks.facts import read_objects
-from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.facts.merge import seen
+from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from kubefolio.privacy.decisions import Choice
 from kubefolio.privacy.gate import THEME_CODE
 from kubefolio.rendering.look import read_assets
@@ -73,7 +74,13 @@ def run(place, program):
 
 
 def decide(site, hide):
-    names = {"hide": hide, "others": "publish"}
+    """Hide some names, and publish the discreet programs that run as `lab/qui` or `lab/tool0`."""
+    listed = [
+        workload.name
+        for workload in seen(read_snapshot(site.folder / "private.json").deployments)
+        if workload.namespace == "lab"
+    ]
+    names = {"hide": hide, "publish": [name for name in listed if name not in hide], "others": "publish"}
     site.write("public.yml", yaml.safe_dump({"software": "publish", "names": names, "audit": "hide"}))
 
 
@@ -182,7 +189,7 @@ def test_the_scan_finds_a_hidden_name_that_only_our_other_files_have(name, tmp_p
     decide(site, [name])
     site.succeed("build")
     site.write("docs/links.json", f'["{name}"]')
-    assert "a name that public.yml keeps private" in site.run("build").output
+    assert "a name that your site keeps private" in site.run("build").output
 
 
 @pytest.mark.slow
@@ -201,7 +208,7 @@ def test_a_word_of_our_templates_is_not_excused_in_the_owners_files(file, harmle
     site.write(f"docs/{file}", harmless)
     site.succeed("build")
     site.write(f"docs/{file}", telling)
-    assert "a name that public.yml keeps private" in site.run("build").output
+    assert "a name that your site keeps private" in site.run("build").output
 
 
 @pytest.mark.parametrize("has_look", [True, False])

@@ -63,7 +63,7 @@ def test_hiding_a_published_application_removes_the_entries_of_earlier_reviews()
     groups = list_groups(earlier, [facts])
     groups[0].decide("hide", ["zither"])
     decisions = make_decisions(groups, earlier)
-    now = redactor(facts, **asdict(keep_earlier_entries(decisions, earlier.decisions))).names
+    now = redactor(facts, **asdict(keep_earlier_entries(decisions, earlier))).names
     assert set(withhold_entries(decisions, groups, earlier, now, [facts]).names.publish) == staying
 
 

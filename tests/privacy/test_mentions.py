@@ -128,7 +128,8 @@ def test_a_common_word_takes_no_row_from_a_published_application(word):
 
 def test_software_that_a_published_application_runs_too_keeps_its_rows():
     facts = read_releases(release("one", "harbourside", main=SONARR), release("two", main=SONARR), dashboard("sonarr"))
-    assert "sonarr-api-key" in str(read_lists(public(facts, **decide("harbourside"))))
+    decisions = decide("harbourside") | {"names": Choice(("start", "two"), hide=("harbourside",), others="publish")}
+    assert "sonarr-api-key" in str(read_lists(public(facts, **decisions)))
 
 
 @pytest.mark.parametrize(

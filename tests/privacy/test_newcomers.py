@@ -67,7 +67,7 @@ def test_a_build_warns_of_a_mistyped_choice_and_of_hidden_software_in_a_page(tmp
     site.write("docs/tools.md", "# Tools\n\nI run Vaultwarden.\n")
     output = site.succeed("build")
     assert re.findall(r"entry (\d) of names.hide matches no application", output) == ["2"]
-    assert "docs/tools.md:3: names software that only a hidden application runs" in output
+    assert "docs/tools.md:3: names what only a hidden application runs" in output
     assert not re.search("(?i)grafna|vaultwarden", output)
 
 

@@ -63,7 +63,7 @@ def test_a_word_that_is_no_name_is_settled_by_the_printed_step(tmp_path):
     site = start_site(tmp_path, release("actual"), release("grafana"), hide=["actual"], others="alias")
     site.write("docs/drift.md", "# Drift\n\nArgo CD compares Git with the actual state.\n")
     in_terminal = run_in_terminal(site, "build")
-    assert 'docs/drift.md:3: name: a name that public.yml keeps private, "actual"' in in_terminal
+    assert 'docs/drift.md:3: name: a name that your site keeps private, "actual"' in in_terminal
     assert "in a terminal: kubefolio review" in in_terminal
     assert "actual" not in run_in_terminal(site, "build", CI="true")
 

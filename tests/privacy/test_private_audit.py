@@ -5,6 +5,7 @@ import random
 from dataclasses import replace
 from datetime import timedelta
 from functools import cache
+from pathlib import Path
 from types import SimpleNamespace
 from typing import get_args
 
@@ -17,6 +18,8 @@ from kubefolio.claims import parse_ledger
 from kubefolio.cli.setup.writers.starter import Answers, build_starter, write_starter
 from kubefolio.collect.read import read_example
 from kubefolio.collect.recording.states import take_state
+from kubefolio.config.project import Project
+from kubefolio.config.settings import Settings
 from kubefolio.facts.base import NotReadError
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.past.history import History
@@ -137,7 +140,9 @@ def test_a_measure_in_a_comment_or_a_draft_is_not_named():
         "# [3](measure:nodes.total) nodes {#nodes}",
     )
     pages = [SimpleNamespace(src_uri=f"{number}.md", content_string=text) for number, text in enumerate(texts)]
-    assert OwnPages(pages, lambda _: None, str).list_measures() == ("nodes.total",)
+    project = Project(Path("mkdocs.yml"), Settings(), {"plugins": ["macros"]}, {})
+    portfolio = SimpleNamespace(is_laid_out=lambda _: False)
+    assert OwnPages(pages, lambda _: None, str).list_measures(project, portfolio, {}) == ("nodes.total",)
 
 
 def test_a_new_site_keeps_the_decisions_that_its_folder_has(tmp_path):

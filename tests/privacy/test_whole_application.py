@@ -71,9 +71,9 @@ def test_a_release_stays_public_for_an_owner_who_publishes_all_objects():
 
 
 def test_hiding_software_hides_no_other_application():
-    facts = read_releases(release("media", server="jellyfin/jellyfin:10.11.0"), release("sonarr", "media"))
+    facts = read_releases(release("media", server="jellyfin/jellyfin:10.11.0"), release("immich", "media"))
     made = redactor(facts, names=Choice(hide=("jellyfin",)))
-    assert "sonarr" in list_names(made.redact(facts))
+    assert "immich" in list_names(made.redact(facts))
     assert made.names.partly_hidden == {"media"}
 
 

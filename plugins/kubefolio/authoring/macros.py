@@ -184,14 +184,15 @@ def _draw(build: BuildSoFar, portfolio: Portfolio, view: str, applications: str 
 
 def list_variables(build: BuildSoFar, page: Callable[[], str]) -> dict[str, object]:
     """Return the variables of hand-written pages; `page` returns the address of the current one."""
-    facts = {
-        cluster.name: wrap_facts(cluster, build.measured.site, page) for cluster in build.measured.edition.clusters
-    }
+    return list_facts(build.measured, page) | {WITHHELD_VARIABLE: lambda path: path in build.left_out.withheld}
+
+
+def list_facts(measured: MeasuredSite, page: Callable[[], str]) -> dict[str, object]:
+    """Return those of the variables that have the clusters' facts, in the site's language."""
+    facts = {cluster.name: wrap_facts(cluster, measured.site, page) for cluster in measured.edition.clusters}
     # The only cluster of a site has no name.
     variables: dict[str, object] = {"facts": facts[""]} if "" in facts else {"clusters": facts}
-    variables[LANGUAGE_VARIABLE] = build.measured.site.language
-    variables[WITHHELD_VARIABLE] = lambda path: path in build.left_out.withheld
-    return variables
+    return variables | {LANGUAGE_VARIABLE: measured.site.language}
 
 
 def list_data(measured: MeasuredSite, portfolio: Portfolio, made: Sequence[File], policy: Policy) -> dict[str, Any]:

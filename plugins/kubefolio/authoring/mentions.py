@@ -6,15 +6,11 @@ from dataclasses import replace
 from msgspec import structs
 
 from kubefolio.authoring.own_texts import read_own_words
-from kubefolio.collect.edition import Edition
 from kubefolio.config.project import Project
 from kubefolio.privacy.findings import Leak, PrivateMention
 from kubefolio.privacy.known import UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import Names
 from kubefolio.support.problems import Place
-
-HAS_UNAPPROVED = "has a name that generated pages keep private"
-TO_PUBLISH = "Change the sentence, or publish the name: kubefolio review --all"
 
 
 def find_mentions(project: Project, known: Collection[KnownValue], names: Names) -> list[PrivateMention]:
@@ -27,9 +23,11 @@ def find_mentions(project: Project, known: Collection[KnownValue], names: Names)
     for file, path_words, text in read_own_words(project) if known else ():
         for number, line in enumerate((path_words, *text.split("\n"))):
             found = index.find(line.encode(errors="replace").lower())
-            for name in sorted({value.value for value, _, _ in found}):
+            for value in sorted({value for value, _, _ in found}):
+                name = value.value
                 entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
-                mentions.append(PrivateMention(name, Place(file, number), " ".join(line.split()), entry))
+                words = " ".join(line.split())
+                mentions.append(PrivateMention(name, Place(file, number), words, entry, value.origin == UNAPPROVED))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
 
 
@@ -42,11 +40,6 @@ def find_lines(project: Project, known: Collection[KnownValue]) -> Iterator[Plac
         for line, words in enumerate(text.lower().splitlines(), 1):
             if any(index.find(words.encode())):
                 yield Place(page, line)
-
-
-def find_unapproved_lines(project: Project, edition: Edition) -> Iterator[Place]:
-    """Yield each line with a name that isn't published. The scan allows those in the owner's pages."""
-    return find_lines(project, [known for known in edition.list_searched(()) if known.origin == UNAPPROVED])
 
 
 def describe_mention(name: str, file: str, line: str) -> str:

@@ -1,4 +1,4 @@
-"""The measures that a page shows. Showing one publishes it, even if the audit is private; an example doesn't."""
+"""The measures that a page names, in links and macros. An example in code names none."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -15,19 +15,21 @@ _IN_PROSE = re.compile(rf"(?:{BEFORE_TARGET}|(?P<label>\[[^][]+\]):\s*<?)measure
 """A link, the target of a reference, or a macro, which works in prose without the plugin too."""
 
 
-def find_measures(page: str, config: Mapping[str, Any] | None = None, engine: str = "mkdocs") -> list[str]:
-    """Return the names of the measures that a page's Markdown shows, in links, front matter or macros.
+def find_measures(
+    page: str, config: Mapping[str, Any] | None = None, engine: str = "mkdocs", front: Mapping[str, Any] | None = None
+) -> list[str]:
+    """Return the names of the measures that a page's Markdown has, in links, front matter or macros.
 
     `config` is the site's configuration, which says what counts as code and whether macros run. Without it, macros and
-    all Markdown extensions count as enabled.
+    all Markdown extensions count as enabled. With `front`, the page comes without its front matter.
     """
-    if "measure" not in page:
+    if "measure" not in page and not front:
         return []
-    front, body = split_front(page)
+    front, body = split_front(page) if front is None else (front, page)
     text = blank_todos("".join(f"\n\n<!-- -->\n\n{part}" for part in (*_list_texts(front), body)))
     prose = blank_code(text, extensions=CONTAINERS if config is None else _list_extensions(config, engine))
     names = [link["name"] for link in _IN_PROSE.finditer(prose) if _is_used(link["label"], prose)]
-    if config is None or _runs_macros(config, front):
+    if config is None or runs_macros(config, front):
         names += _IN_MACRO.findall(" ".join(list_macros(text)))
     return list(dict.fromkeys(names))
 
@@ -61,7 +63,7 @@ def _list_extensions(config: Mapping[str, Any], engine: str) -> list[str]:
     return [name for name in CONTAINERS if name.removeprefix("pymdownx.") in listed]
 
 
-def _runs_macros(config: Mapping[str, Any], front: Mapping[str, Any]) -> bool:
+def runs_macros(config: Mapping[str, Any], front: Mapping[str, Any]) -> bool:
     """Return whether a site runs macros in the page with this front matter, which can override the site's default."""
     plugins = list_plugins(config)
     if "macros" not in plugins and "macros" not in str(config.get("markdown_extensions")):

@@ -13,11 +13,13 @@ from typing import Any
 import yaml
 
 from kubefolio.authoring.menus import prune_menu
-from kubefolio.authoring.page_files import list_docs, read_leniently
+from kubefolio.authoring.page_files import list_docs
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.written import list_private, list_unpublished
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.config.project import Project
+from kubefolio.config.settings import choose_texts
+from kubefolio.privacy.already_public import AlreadyPublic, find_already_public
 from kubefolio.privacy.decisions import FILE, Decisions
 from kubefolio.privacy.decoding import Unreadable, list_files, read_blocks
 from kubefolio.privacy.gate import Search
@@ -25,10 +27,10 @@ from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.shipped import list_starter_lines, read_starter
 from kubefolio.privacy.tracing import OwnFiles
+from kubefolio.rendering.portfolio.profile import parse_profile
 from kubefolio.support.page_text import FRONT_MATTER, blank_code, blank_todos
 from kubefolio.support.text import to_text
 
-SUFFIXES = (".md", ".html", ".yml", ".yaml")
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
 _MARKUP = re.compile(r"<(script|style)\b.*?</\1>|<[^<>]*>", re.DOTALL | re.IGNORECASE)
 _SYNTAX = {".html": _MARKUP, ".htm": _MARKUP, ".svg": _MARKUP, ".json": re.compile(r'"[\w-]+"\s*:')}
@@ -56,28 +58,14 @@ def _read_public_config(project: Project, private: Collection[str]) -> dict[str,
     return dict(project.config) | {"nav": prune_menu(project.config.get("nav"), private), "plugins": plugins}
 
 
-def read_own_texts(project: Project, site: Path) -> Iterator[str]:
-    """Yield the paths and the texts of the owner's pages and settings, except for private files.
-
-    The built site's 404 page counts too: it has the frame of all pages, with what the environment and plugins add.
-    """
-    base = project.folder
-    private = list_private(project)
-    files = _list_settings(base)
-    if private and project.config_file in files:
-        files.remove(project.config_file)
-        yield str(_read_public_config(project, private))
-    settings = project.settings
-    files.extend(base / name for name in (settings.measures, settings.standard, settings.claims) if name)
-    files.append(site / "404.html")
-    for folder in project.published_folders:
-        for path in list_docs(folder):
-            if folder == project.docs and path in private:
-                continue
-            yield path
-            if path.endswith(SUFFIXES):
-                yield _APPLICATION_LINK.sub("", unlink_drafts(read_leniently(folder / path), path, private))
-    yield from map(read_leniently, files)
+def read_already_public(project: Project, address: str = "") -> AlreadyPublic:
+    """Return what the site's options make public. `address` is the URL that an engine builds it for."""
+    profile = parse_profile(choose_texts(project.settings.portfolio, ""))
+    site_urls = (address, f"//{project.settings.address}", str(project.config.get("site_url") or ""))
+    # A team's site has no profile, and its name heads every page.
+    titles = (profile.name or str(project.config.get("site_name") or ""), *project.settings.clusters)
+    links = [link.url for link in profile.links]
+    return find_already_public(site_urls, links, str(project.config.get("repo_url") or ""), titles)
 
 
 def read_prose(project: Project) -> Iterator[str]:

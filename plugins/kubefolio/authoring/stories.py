@@ -9,10 +9,11 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Protocol
 
-from kubefolio.authoring.named_measures import find_measures
 from kubefolio.authoring.page_macros import may_name_facts, may_print_facts
+from kubefolio.authoring.shown_measures import find_shown_measures
 from kubefolio.authoring.todos import drop_todos
 from kubefolio.authoring.written import find_post_day, read_title, split_front
+from kubefolio.config.project import Project
 from kubefolio.rendering.portfolio.blocks import Portfolio
 from kubefolio.rendering.portfolio.home import BlogPost
 from kubefolio.rendering.portfolio.incidents import Incident, parse_incident
@@ -80,12 +81,13 @@ class OwnPages:
         """Return where the pages are on disk."""
         return [Path(page.abs_src_path) for page in self._pages if page.abs_src_path]
 
-    def list_measures(self, config: Mapping[str, Any] | None = None, engine: str = "mkdocs") -> tuple[str, ...]:
-        """Return the names of the measures that the pages show, except for drafts. `config` is the site's."""
+    def list_measures(self, project: Project, portfolio: Portfolio, variables: Mapping[str, object]) -> tuple[str, ...]:
+        """Return the names of the measures that the pages show, except for drafts. `variables` are the macros'."""
         names = []
         for page in self._pages:
             if not self._fronts[page.src_uri].get("draft"):
-                names += find_measures(page.content_string, config, engine)
+                is_laid_out = portfolio.is_laid_out(page.src_uri)
+                names += find_shown_measures(page.content_string, project, is_laid_out=is_laid_out, variables=variables)
         return tuple(dict.fromkeys(names))
 
     def list_without_data(self, portfolio: Portfolio, *, has_data_macros: bool = True) -> frozenset[str]:

@@ -29,7 +29,8 @@ def list_wanted(project: Project) -> Wanted:
     return Wanted(
         catalogue=record_mentioned(catalogue, project),
         has_track_record=shows_track_record(project),
-        list_named_measures=cache(partial(_list_named_measures, project)),
+        list_named_measures=cache(partial(_list_measures, project, only_shown=False)),
+        list_shown_measures=cache(partial(_list_measures, project, only_shown=True)),
     )
 
 
@@ -58,17 +59,28 @@ def shows_track_record(project: Project) -> bool:
     return False
 
 
-def _list_named_measures(project: Project) -> Collection[str]:
-    """Return the measures that the owner names in a badge, a target, a public page or a claim."""
-    from kubefolio.authoring.named_measures import find_measures  # noqa: PLC0415  # a collector doesn't need it
+def _list_measures(project: Project, *, only_shown: bool) -> Collection[str]:
+    """Return the measures that the owner names in a badge, a target, a public page or a claim.
+
+    With `only_shown`, a page's measure of the audit only counts if that page shows it whatever the facts are.
+    """
+    from kubefolio.authoring.named_measures import find_measures  # noqa: PLC0415  # a collector doesn't need these
+    from kubefolio.authoring.shown_measures import find_shown_measures  # noqa: PLC0415
 
     settings = project.settings
+    defaults = {name: f"{settings.prefix}{name}/" for name in ("projects", "incidents")}
+    profile = parse_profile({**defaults, **choose_texts(settings.portfolio, "")})
+    laid_out = [project.docs / path for path in (profile.cv, profile.projects, profile.incidents) if path]
     names = set(settings.badges or ())
-    for target in parse_profile(choose_texts(settings.portfolio, "")).targets:
+    for target in profile.targets:
         names.update(target.names)
     with suppress(LedgerError):  # a build reports it
-        for _, text in list(read_pages(project)):
-            names.update(find_measures(text, project.config, settings.engine))
+        for path, text in list(read_pages(project)):
+            if only_shown:
+                is_laid_out = any(map((project.folder / path).is_relative_to, laid_out))
+                names.update(find_shown_measures(text, project, is_laid_out=is_laid_out))
+            else:
+                names.update(find_measures(text, project.config, settings.engine))
         for claim in read_claims(project).claims:
             names.update(claim.names)
     return names

@@ -16,7 +16,6 @@ from kubefolio.cli.claim_findings import check_own_claims
 from kubefolio.cli.commit_check import CommitCheck
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.rehearsal import rehearse_build
-from kubefolio.cli.reviewing.named_lines import find_unapproved_names
 from kubefolio.cli.reviewing.undecided import check_names
 from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest import ask_about_proposals, count_proposals, list_proposals
@@ -30,7 +29,6 @@ from kubefolio.config.project import Project, load_project
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor
 from kubefolio.pipeline.rules import qualify_scan
-from kubefolio.pipeline.scan import judge_unapproved
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN, Report
 from kubefolio.privacy.known import ORDER
@@ -102,12 +100,11 @@ def _prints_to_terminal(ctx: click.Context) -> bool:
 
 
 def _check_names(site: OwnSite, *, strict: bool, reminds_of_names: bool) -> Iterator[ResultLine]:
-    """Yield the names that still need a review, which `strict` makes an error, and those typed without approval."""
+    """Yield the names that still need a review, which `strict` makes an error."""
     names = site.edition.names  # only a public site has names to review
     is_demo = site.edition.facts.example  # its names are invented
     if names and not is_demo and reminds_of_names:
         yield from check_names(names, strict=strict, shown=[cluster.facts for cluster in site.edition.clusters])
-    yield from find_unapproved_names(site.project, site.edition)
 
 
 def _describe_sources(site: OwnSite) -> Iterator[ResultLine]:
@@ -185,11 +182,10 @@ def _list_required_paths(site: OwnSite, folder: Path) -> list[str]:
 def _describe_clean_scan(site: OwnSite, folder: Path) -> ResultLine:
     """Return the line for a built site in which the scan found nothing, with the number of its pages.
 
-    It doesn't say "nothing private" if this run lacks some of the cluster's private names, or if the owner has typed a
-    name into a page without approving it. A caveat then says so.
+    It doesn't say "nothing private" if this run lacks some of the cluster's private names. A caveat then says so.
     """
     pages = count(len(list_pages(folder)), "page")
-    if caveat := qualify_scan(site.edition, judge_unapproved(site.project, site.edition)):
+    if caveat := qualify_scan(site.edition):
         return ResultLine("ok", f"{pages}. {caveat}", "Site")
     return ResultLine("ok", f"{pages}, nothing private found", "Site")
 

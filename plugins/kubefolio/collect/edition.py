@@ -19,6 +19,7 @@ from kubefolio.measures.standard.score import Scorer
 from kubefolio.privacy.aliases import (
     is_hidden,
 )
+from kubefolio.privacy.already_public import AlreadyPublic
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.hosts import Publisher
@@ -82,14 +83,14 @@ class Edition:
         facts = msgspec.structs.replace(cluster.facts, software=(*cluster.facts.software, *added))
         return replace(cluster, facts=facts) if added else cluster
 
-    def list_searched(self, written: Iterable[str], prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:
-        """Return all that the gate looks for, given all that the owner wrote, and the part that readers see."""
+    def list_searched(self, public: AlreadyPublic, prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:
+        """Return all that the gate looks for, given what the owner has made public, and wrote for readers."""
         if not self.names:
             return self.select_telling(self.known_values, prose)
         private = select_private(self.known_values, self.names, prose)
         listed = {known.value for known in private}
-        unapproved = list_unapproved(self.names, written, self.stored_unapproved)
-        return (*private, *(known for known in unapproved if known.value not in listed))
+        unapproved = list_unapproved(self.names, self.stored_unapproved)
+        return public.excuse((*private, *(known for known in unapproved if known.value not in listed)), self.names)
 
     def select_telling(self, known: Collection[KnownValue], prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:
         """Return the values that are worth a search in this edition."""

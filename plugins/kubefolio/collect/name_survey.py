@@ -38,7 +38,7 @@ def list_scan_names(settings: PrivacyOptions, facts: FactSet) -> ScanNames:
     """Return the names in private facts that no page shows. This neither needs a key nor creates one."""
     decisions = read_decisions(settings)
     key = choose_key(settings, decisions, (), ignore)
-    redactor = Redactor(decisions, key, (facts,))
+    redactor = Redactor(decisions, key, (facts,), address=settings.address)
     without_facts = Edition((), redactor.known_values, redactor.names, hidden_software=redactor.hidden_software)
     return without_facts.export_names()
 

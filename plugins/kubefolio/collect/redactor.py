@@ -34,13 +34,13 @@ def make_redactor(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: 
     Raises:
         SettingsError: `private_values` or the key can't be read, or `public.yml` needs another key.
     """
-    private_values = read_private_values(settings.private_values)
+    private_values = read_private_values(settings.private_values, report)
     if any(facts.example for facts in shown):
         return Redactor(EVERYTHING, EXAMPLE_KEY, shown, private_values)
     decisions = read_decisions(settings)
     key = choose_key(settings, decisions, shown, report)
     approved = () if settings.public else list_published(shown)
-    redactor = Redactor(decisions, key, shown, private_values, approved)
+    redactor = Redactor(decisions, key, shown, private_values, approved, settings.address)
     check_key(redactor.names, shown, read_table(settings.aliases), report, settings.aliases)
     return redactor
 

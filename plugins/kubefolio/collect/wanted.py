@@ -18,7 +18,9 @@ class Wanted:
     has_track_record: bool = False
     """Whether the site shows what the repository's past commits deployed."""
     list_named_measures: Callable[[], Collection[str]] = field(default=tuple, compare=False)
-    """Returns the measures that the owner shows by name. It reads every page, so it's only called when needed."""
+    """Returns the measures that the owner names. It reads every page, so it's only called when needed."""
+    list_shown_measures: Callable[[], Collection[str]] = field(default=tuple, compare=False)
+    """Returns those of them that visitors are certain to see."""
     fingerprint: Callable[[str], str] | None = None
     """Returns what stands for a probe or a Service in the history, if the alias key shouldn't decide that."""
 

@@ -51,13 +51,26 @@ def plain(name: str) -> str:
 @cache
 def read_rows() -> tuple[Software, ...]:
     """Return the rows of the catalogue that comes with kubefolio."""
+    return tuple(software for software, _ in _read_table())
+
+
+@cache
+def list_discreet() -> frozenset[Software]:
+    """Return that catalogue's software for torrents, Usenet, activation and adult content, and the *arr programs."""
+    return frozenset(software for software, is_discreet in _read_table() if is_discreet)
+
+
+@cache
+def _read_table() -> list[tuple[Software, bool]]:
+    """Return each row with its column `discreet`. That's no field of `Software`, which snapshots store."""
     head, *lines = TABLE.read_text(encoding="utf-8").splitlines()
     rows = []
     for line in lines:
         cells = dict(zip(head.split("\t"), line.split("\t"), strict=True))
+        is_discreet = cells.pop("discreet") == "yes"
         several = {name: tuple(filter(None, cells.pop(name).split(","))) for name in ("aliases", "images")}
-        rows.append(Software(**cells, **several))  # type: ignore[arg-type]  # a test checks the groups
-    return tuple(rows)
+        rows.append((Software(**cells, **several), is_discreet))  # type: ignore[arg-type]  # a test checks the groups
+    return rows
 
 
 @cache

@@ -173,6 +173,10 @@ class SoftwareCatalogue:
             return self.by_name.get(plain(mirrored.removeprefix("library-")))
         return None
 
+    def of_certain_name(self, name: str) -> Software | None:
+        """Return the software that an image or a chart is named after, unless other programs have that name too."""
+        return None if _is_everyday(name) else self._of_package(name)
+
     def of_remote_chart(self, chart: Chart) -> Software | None:
         """Return the software that a published chart is certain to run, which one of CRDs or an everyday name isn't."""
         name = chart.name.rpartition("/")[2]

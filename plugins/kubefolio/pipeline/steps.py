@@ -11,6 +11,7 @@ import msgspec
 import yaml
 
 from kubefolio.authoring.application_names import ApplicationNames
+from kubefolio.authoring.macros import list_facts
 from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import OwnPages
 from kubefolio.authoring.wanted import list_wanted
@@ -212,7 +213,7 @@ def read_written(
     )
     site = replace(
         measured.site,
-        shown=pages.list_measures(measured.project.config, measured.settings.engine),
+        shown=pages.list_measures(measured.project, portfolio, list_facts(measured, str)),
         incidents=tuple((str(incident.day), incident.front.title, incident.address) for incident in incidents),
         subject=measured.subject.name,
         address=address,

@@ -88,6 +88,8 @@ class PrivateMention(NamedTuple):
     text: str
     entry: str
     """What accepts this line in `public.yml`. Without the alias key, it tells neither the name nor the line."""
+    is_undecided: bool = False
+    """Whether `public.yml` has no entry for the name, so that a review may offer to publish it."""
 
 
 @dataclass(frozen=True, repr=False)

@@ -14,6 +14,7 @@ from msgspec.structs import asdict, replace
 
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.cluster import Namespace
+from kubefolio.facts.delivery import ManagedObject
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
@@ -21,7 +22,9 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Series
 from kubefolio.facts.reference import Row
+from kubefolio.facts.repository import DeclaredDocument
 from kubefolio.facts.storage import LonghornReplica, LonghornVolume, StorageClass, Volume, VolumeClaim
+from kubefolio.facts.workloads import Owner
 from kubefolio.model.applications import Application, list_apart, list_units
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.software import our_software, plain
@@ -31,6 +34,7 @@ from kubefolio.privacy.names import KIND, WORD, Names, ordinary
 from kubefolio.privacy.reference.hidden import withhold_hidden_rows
 from kubefolio.privacy.transform import Step, Transform
 
+_CAPITAL = re.compile("(?<=[a-z])(?=[A-Z])")
 _VERSION = re.compile(r"\bv?\d+(?:\.\d+)+")
 _TOKEN = re.compile(rf"{ALIAS.pattern}|{KIND.pattern}|[\w.-]+\.io\b|{WORD.pattern}")
 """An alias, a kind, an API group or a word."""
@@ -82,7 +86,9 @@ class HiddenApplications:
         public = withhold_hidden_rows(public, self._may_own)
         public = replace(public, identities=tuple(filterfalse(self._is_in_own_place, public.identities)))
         if self._hidden:  # whether or not one of them is a tunnel
-            unname = Transform(lambda _mark, _path: None, hides=False, first={Way: _unname_tunnel}, shared={})
+            of_any_kind: dict[type, Step] = dict.fromkeys((DeclaredDocument, ManagedObject, Owner), self._unname_kind)
+            steps: dict[type, Step] = {Way: _unname_tunnel, **of_any_kind}
+            unname = Transform(lambda _mark, _path: None, hides=False, first=steps, shared={})
             public = unname.compile(FactSet)(public)  # type: ignore[misc]  # facts have ways
         images = self._find_own(lambda application: application.images)
         hosts = self._find_own(lambda application: (host for route in application.routes for host in route.hosts))
@@ -101,6 +107,14 @@ class HiddenApplications:
 
         inside = _compile({Mark.IMAGE: self._conceal_image, Mark.NAME: show_name, Mark.MESSAGE: lambda _: ""})
         return self._conceal_words(self._change_own(anywhere(public), inside))
+
+    def _unname_kind[Object: (DeclaredDocument, ManagedObject, Owner)](self, fact: Object) -> Object:
+        """Return an object with an alias for a kind that's named after a hidden application, as `SonarrIndexer` is."""
+        spellings = (fact.kind, *_CAPITAL.split(fact.kind))
+        return replace(fact, kind=self._conceal(fact.kind)) if any(map(self._is_hidden_program, spellings)) else fact
+
+    def _is_hidden_program(self, word: str) -> bool:
+        return word.lower() not in ordinary() and self._names.is_hidden(word)
 
     def _conceal_words(self, public: FactSet) -> FactSet:
         """Return the facts with aliases for their names, and for the words and URLs that occur in no other facts."""

@@ -18,6 +18,7 @@ from functools import cache, cached_property, partial
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.urls import strip_credentials_in
 from kubefolio.privacy.aliases import ALIAS, Aliases, Kind
+from kubefolio.privacy.applications.belongings import HiddenBelongings
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.decoding import is_unencoded
 from kubefolio.privacy.gate import Search
@@ -66,16 +67,16 @@ class TextRedactor:
         known: Known,
         names: Names,
         mark_commits: MarkSpans,
-        mark_hidden: MarkSpans,
+        hidden: HiddenBelongings,
     ) -> None:
         """Prepare the searches, and choose the function that redacts the fields with each privacy mark.
 
         `decisions` is the content of `public.yml`, and `known` has the private hosts, addresses and nodes of the facts.
-        `mark_commits` finds the commit hashes that private images were built from in a text, and `mark_hidden` finds
+        `mark_commits` finds the commit hashes that private images were built from in a text, and `hidden` finds
         the names that only hidden applications have.
         """
         self._mark_commits = mark_commits
-        self._mark_hidden = mark_hidden
+        self._hidden = hidden
         self._publisher = Publisher(decisions)
         self._decisions = decisions
         self._names = names
@@ -90,7 +91,7 @@ class TextRedactor:
         self._redact_text_cached = remember_recent(self._redact_text)
         self._mask_published_host_cached = cache(self._mask_published_host)
         redact_public_field = self._redact_text_cached
-        if decisions.names.hide:  # a hidden name may also be a term of Kubernetes, such as `Gateway`
+        if names.hides_any:  # a hidden name may also be a term of Kubernetes, such as `Gateway`
             redact_public_field = remember_recent(self._redact_unless_term)
         self.by_mark: dict[Mark, Step] = {
             Mark.PUBLIC: redact_public_field,
@@ -175,7 +176,7 @@ class TextRedactor:
         private_values = self._mark_private_values(text)
         values_and_names = self._names.marker.mark_name(text, private_values)
         # Of two equal spans the first counts, so a hidden application's name gets a `hidden-…` alias.
-        spans = (*self._mark_hidden(text), *values_and_names, *self._node_words.mark(text))
+        spans = (*self._hidden.mark(text), *values_and_names, *self._node_words.mark(text))
         return self.text(replace_spans(text, spans))  # `text` makes sure that the scan accepts the result
 
     def prose(self, text: str) -> str:
@@ -193,7 +194,7 @@ class TextRedactor:
         have are replaced too. The last step, `text`, makes sure that the scan accepts the result.
         """
         text = strip_credentials_in(text)
-        spans = (*self._mark_hidden(text), *self._mark_prose(text))
+        spans = (*self._hidden.mark_prose(text), *self._mark_prose(text))
         return self.text(replace_spans(text, spans))
 
     def _mark_prose(self, text: str) -> list[PrivateSpan]:

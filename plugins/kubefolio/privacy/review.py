@@ -15,7 +15,7 @@ from kubefolio.privacy.hosts import SHARED_SUFFIX, Publisher, image_host, is_on_
 from kubefolio.privacy.names import Names, name_image
 from kubefolio.privacy.patterns import is_private_address
 
-INSTEAD = {"commits": {"alias": "hide"}, "names": {}, "software": {}}
+INSTEAD = {"commits": {"alias": "hide"}, "names": {}, "software": {}, "discreet": {"alias": "hide"}}
 """Answers that a group doesn't have, and their replacements; by default, `hide` means `alias`."""
 _BY_STRICTNESS = ("ask", "publish", "alias", "hide")
 
@@ -25,7 +25,7 @@ class NameGroup:
     """Names that are usually decided on together."""
 
     kind: str
-    """The key in `public.yml`."""
+    """The key in `public.yml`, or `discreet` for the software that's hidden until `names` has it."""
     title: str
     answers: dict[str, str]
     """publish, alias, hide or `ask`, for each name."""
@@ -41,6 +41,7 @@ class NameGroup:
 def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collection[str] = ()) -> tuple[NameGroup, ...]:
     """Return all names of a site by group, with the decision or a suggestion for each."""
     decisions = names.decisions
+    discreet = _group_discreet(names)
 
     def group(kind: str, title: str, every: Iterable[str], decided: str, suggestion: str) -> NameGroup:
         answers = dict[str, str]()
@@ -50,6 +51,8 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
             shown_anyway.update(filter(names.verdicts.is_published_with_others, names.own))
         for name in dict.fromkeys(every):
             if kind in ("names", "software") and name in names.aliased_stems:
+                continue
+            if name in discreet.answers or names.is_hidden_by_default(name):
                 continue
             if names.is_kept_private(name):
                 answers[name] = "hide" if names.is_hidden(name) else "alias"
@@ -77,6 +80,7 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
     spellings = {name.lower(): name for name in sorted(own)}
     groups = (
         group("names", "Your own names", sorted(spellings.values()), decisions.names.others, "ask"),
+        discreet,
         group("software", "Public software", software, decisions.software, "publish"),
         *sorted(domains, key=lambda domain_group: set(domain_group.answers.values()) == {"alias"}),
         group("nodes", "Nodes", collected["nodes"], decisions.nodes, "alias"),
@@ -86,6 +90,13 @@ def list_groups(names: Names, shown: Iterable[FactSet] = (), published: Collecti
         group("commits", "Commit messages", collected["commits"], decisions.commits, "hide"),
     )
     return tuple(listed_group for listed_group in groups if listed_group.answers)
+
+
+def _group_discreet(names: Names) -> NameGroup:
+    """Return the programs that could embarrass the owner. None is suggested, so `--yes` leaves them as they are."""
+    new = frozenset(program.id for program in names.list_undecided_programs())
+    answers = {program.id: "publish" if program.is_chosen else "hide" for program in names.discreet}
+    return NameGroup("discreet", "Hidden until chosen", answers | dict.fromkeys(new, "ask"), new)
 
 
 def select_asked(undecided: Iterable[str], names: Names, shown: Collection[FactSet]) -> frozenset[str]:
@@ -156,6 +167,7 @@ def make_decisions(groups: Collection[NameGroup], names: Names) -> Decisions:
     # The file has one answer for each kind, and only lists the names whose answer differs.
     defaults = {
         "names": "ask",
+        "discreet": "ask",
         "software": _decide_whole(answers_by_kind.get("software"), earlier.software, if_mixed="publish"),
         "nodes": _decide_whole(answers_by_kind.get("nodes"), earlier.nodes),
         "objects": _decide_whole(answers_by_kind.get("objects"), earlier.objects),
@@ -170,6 +182,7 @@ def make_decisions(groups: Collection[NameGroup], names: Names) -> Decisions:
             del exceptions[name]
     refused = [name.lower() for _, name, answer in answers if answer in ("alias", "hide")]
     reviewed_names = {name for of_kind in answers_by_kind.values() for name in of_kind}
+    reviewed_names -= {name for kind, name, answer in answers if kind == "discreet" and answer == "ask"}
     reviewed_aliases = set(map(names.alias_of, reviewed_names))
 
     domain_groups = [group for group in groups if group.kind == "domains"]

@@ -19,7 +19,7 @@ from kubefolio.support.problems import Place
 _ABOUT_A_FILE = ("position", "unreadable", "missing-page")
 _SECRET = (*CREDENTIALS, "name", "value")
 """Kinds that `public.yml` must not show, not even as a part of another value."""
-_GLUED = ("internal-host", "email")
+_GLUED = ("host", "internal-host", "email")
 """Kinds that swallow the word before them once the tag in between is gone. A password swallows punctuation."""
 
 

@@ -11,6 +11,7 @@ from itertools import chain
 
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS
+from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.known import MIN_LENGTH, UNAPPROVED, KnownIndex, KnownValue
 from kubefolio.privacy.names import ADDRESS_SIGN, KIND, WORD, Names, is_api_group
 from kubefolio.privacy.shipped import is_on_our_pages, read_our_text, read_our_texts
@@ -21,8 +22,8 @@ _HOME = re.compile(r"(?:(?:charts|helm|www)\.)?(?P<domain>(?P<name>[\w-]+)\.(?:i
 _SIGNS_TO_SPACES = bytes(byte if chr(byte).isalnum() or not chr(byte).isascii() else ord(" ") for byte in range(256))
 
 
-def list_unapproved(names: Names, written: Iterable[str] = (), stored: Iterable[str] = ()) -> tuple[KnownValue, ...]:
-    """Return the unapproved names that no generated file may have. `written` are the owner's own texts.
+def list_unapproved(names: Names, stored: Iterable[str] = ()) -> tuple[KnownValue, ...]:
+    """Return the unapproved names that no file may have.
 
     `stored` are the names that were unapproved when an encrypted snapshot was saved.
     """
@@ -30,14 +31,16 @@ def list_unapproved(names: Names, written: Iterable[str] = (), stored: Iterable[
     keys = {key for key in stored if not names.is_public(key)} - namespaces
     approved: list[str] = []
     for name, parts in names.own.items():
+        is_site = name in names.decisions.deployment and not names.is_kept_private(name)
         if names.is_public(name) or name in namespaces:
             approved.append(name)
-        else:
+        elif not is_site:  # deploying the site mustn't make its owner's account private
             keys.update(part for part in parts if len(part) >= MIN_LENGTH and not ALIAS.search(part))
     if not keys:
         return ()
-    explained = list_our_words() | _split_words((*approved, *written, *_list_public_texts(names)))
-    return tuple(KnownValue("name", key, UNAPPROVED) for key in sorted(keys) if _stands_out(key, explained))
+    explained = list_our_words() | _split_words((*approved, *_list_public_texts(names)))
+    telling = (key for key in sorted(keys) if _stands_out(key, explained))
+    return tuple(KnownValue("name", key, FILE if names.is_kept_private(key) else UNAPPROVED) for key in telling)
 
 
 def select_private(known: Collection[KnownValue], names: Names, prose: Iterable[str] = ()) -> tuple[KnownValue, ...]:

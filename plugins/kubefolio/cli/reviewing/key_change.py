@@ -18,7 +18,7 @@ from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key
 from kubefolio.collect.policy import UNSAVED
 from kubefolio.collect.read import read_clusters
-from kubefolio.collect.recording.history import locate_private
+from kubefolio.collect.recording.history import locate_hidden, locate_private
 from kubefolio.collect.recording.recall import fingerprint_uptime
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.collect.wanted import Wanted
@@ -219,9 +219,9 @@ def _translate_choices(settings: Settings, translation: _Translation) -> Iterato
 
 
 def _translate_data(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
-    """Yield both files of a cluster's history, and its encrypted snapshot, which may have a collector's history."""
+    """Yield all files of a cluster's history, and its encrypted snapshot, which may have a collector's history."""
     history = Path(settings.history)
-    for file in filter(Path.is_file, (history, locate_private(history))):
+    for file in filter(Path.is_file, (history, locate_private(history), locate_hidden(history))):
         lines = decode_lines(translation.apply(read_text(file)).encode(), str(file))
         yield file, encode_lines(lines, file.read_bytes())
     for file in _list_encrypted(settings):

@@ -40,6 +40,7 @@ _TITLES = {
 _HOSTS = "Host names"
 """The title of all other kinds."""
 _VALUE_WIDTH = 60
+_FEW_LINES = 3
 _LINE_WIDTH = 400
 
 
@@ -52,6 +53,8 @@ class Manner:
     """Everything but credentials is accepted without a question."""
     repeats: bool
     """What was accepted earlier is asked about again."""
+    accepts_names: bool = False
+    """The lines with a name that has no decision are accepted too. `--yes` never does that."""
     suggests_all: bool = False
     """Enter accepts everything but credentials: the owner's site had this text before it had kubefolio."""
 
@@ -82,16 +85,20 @@ def review_text(
     settled_entries = () if asks_again else decisions.text
     undecided = [leak for leak in leaks if not is_accepted(leak, settled_entries)]
     acceptable = [leak for leak in undecided if leak.finding.can_be_accepted]
-    accepted = _choose(acceptable, decisions.text, manner)
+    published = _choose_names(acceptable) if manner.asks else set()
+    undecided = [leak for leak in undecided if not (leak.mention and leak.mention.name in published)]
+    accepted = _choose([leak for leak in acceptable if leak in undecided], decisions.text, manner)
 
     entries = _keep_written(decisions.text, leaks, own_files)  # drops those whose value is gone
     entries -= {leak.entry for leak in undecided}  # an earlier yes ends unless the owner repeats it
     entries |= {leak.entry for leak in accepted}
     may_save = manner.asks or manner.accepts_in_bulk
-    if may_save and entries != set(decisions.text):
-        write_decisions(msgspec.structs.replace(decisions, text=tuple(sorted(entries))), CONFIG.parent)
+    if may_save and (published or entries != set(decisions.text)):
+        names = msgspec.structs.replace(decisions.names, publish=(*decisions.names.publish, *published))
+        write_decisions(msgspec.structs.replace(decisions, names=names, text=tuple(sorted(entries))), CONFIG.parent)
     blocking = [leak for leak in undecided if leak not in accepted]
-    return list(_sum_up(accepted, blocking))
+    saved = [ResultLine("ok", f"Saved {FILE}: published {count(len(published), 'name')} from your own text.")]
+    return [*(saved if published else ()), *_sum_up(accepted, blocking)]
 
 
 def _has_findings(own: OwnFiles) -> bool:
@@ -114,18 +121,53 @@ def _keep_written(entries: Collection[str], leaks: Sequence[Leak], own: OwnFiles
     return {entry for entry in map(str.lower, entries) if entry in present or own.locate(entry)}
 
 
+def _choose_names(leaks: Sequence[Leak]) -> set[str]:
+    """Ask once about each typed name that has no decision, and return those that the owner publishes."""
+    mentions = defaultdict(list)
+    for leak in leaks:
+        if leak.mention and leak.mention.is_undecided and "/" not in leak.mention.name:  # a path has a host too
+            mentions[leak.mention.name].append(leak.mention)
+    published = set()
+    for name, (first, *others) in mentions.items():
+        more = f" and {count(len(others), 'more line')}" if others else ""
+        click.echo(plain(f'\n  You haven\'t published "{name}", which is in {first.place}{more}.'), err=True)
+        if ask_yes_or_no("Publish the name, also on generated pages?", default=False):
+            published.add(name)
+    return published
+
+
 def _choose(leaks: Sequence[Leak], earlier: Collection[str], manner: Manner) -> list[Leak]:
     """Return the findings that the owner accepts."""
     values = [leak for leak in leaks if not (leak.is_credential or leak.mention)]
     chosen = []
     if manner.accepts_in_bulk:
-        chosen = values
+        undecided = [leak for leak in leaks if leak.mention and leak.mention.is_undecided]
+        chosen = values + undecided if manner.accepts_names else values
     elif manner.asks and values:
         chosen = _ask_about_values(values, earlier, suggests_all=manner.suggests_all)
     if manner.asks:
         chosen += [leak for leak in leaks if leak.is_credential and _ask_about_credential(leak, earlier)]
-        chosen += [leak for leak in leaks if leak.mention and _ask_about_mention(leak.mention, earlier)]
+        by_name = defaultdict[str, dict[PrivateMention, Leak]](dict)
+        for leak in leaks:
+            if leak.mention and leak not in chosen:
+                by_name[leak.mention.name][leak.mention] = leak
+        for name, lines in by_name.items():
+            chosen += (lines[mention] for mention in _ask_about_lines(name, list(lines), earlier))
     return chosen
+
+
+def _ask_about_lines(name: str, mentions: list[PrivateMention], earlier: Collection[str]) -> list[PrivateMention]:
+    """Return the accepted lines with a private name. If there are many, one answer may settle them all."""
+    answer = "each"
+    if len(mentions) > _FEW_LINES:
+        click.echo(plain(f'\n  "{name}" is in {len(mentions)} of your lines:\n'), err=True)
+        for mention in mentions:
+            click.echo(f"  {_show_line(mention)}", err=True)
+        click.echo("\n  To publish the name itself: kubefolio review --all", err=True)
+        answer = ask_choice("Publish all these lines, none, or choose each?", ("all", "none", "each"), "each")
+    if answer == "each":
+        return [mention for mention in mentions if _ask_about_mention(mention, earlier)]
+    return mentions if answer == "all" else []
 
 
 def _ask_about_values(leaks: Sequence[Leak], earlier: Collection[str], *, suggests_all: bool) -> list[Leak]:
@@ -159,10 +201,15 @@ def _ask_about_credential(leak: Leak, earlier: Collection[str]) -> bool:
 
 def _ask_about_mention(mention: PrivateMention, earlier: Collection[str]) -> bool:
     click.echo("", err=True)
-    click.echo(plain(f"  {mention.place}: {textwrap.shorten(mention.text, _LINE_WIDTH, placeholder=' …')}"), err=True)
-    return ask_yes_or_no(
-        f'Is "{mention.name}" only a word here, and not the private name?', default=mention.entry in earlier
-    )
+    click.echo(_show_line(mention), err=True)
+    question = f'Is "{mention.name}" only a word here, and not the private name?'
+    if mention.is_undecided:
+        question = f'Publish this line with "{mention.name}" in it?'
+    return ask_yes_or_no(question, default=mention.entry in earlier)
+
+
+def _show_line(mention: PrivateMention) -> str:
+    return plain(f"  {mention.place}: {textwrap.shorten(mention.text, _LINE_WIDTH, placeholder=' …')}")
 
 
 def _show_value(leak: Leak) -> str:
@@ -177,9 +224,11 @@ def _sum_up(chosen: Sequence[Leak], left: Sequence[Leak]) -> Iterator[ResultLine
     for leak in left:
         finding = leak.finding
         step = ""
-        if finding.kind == "name" and finding.place.file.endswith(".md"):
+        if leak.mention and leak.mention.is_undecided:
+            step = "kubefolio review  # in a terminal, to publish the name or accept the line"
+        elif finding.kind == "name" and finding.place.file.endswith(".md") and leak.mention:
             continue  # the review of names lists these lines
-        if leak.mention:
+        elif leak.mention:
             step = "kubefolio review  # in a terminal, to accept a name that's only a word there"
         elif leak.is_credential and finding.can_be_accepted:
             step = "kubefolio review  # in a terminal, to accept a credential that's only an example"

@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.past.hidden_past import end_observation, merge_by_time, put_back, select_applications
 from kubefolio.facts.past.hidden_versions import rename_lines
 from kubefolio.facts.past.history import History, State, add_state, skim, skip_misdated, unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines, has_conflict
@@ -39,9 +40,15 @@ def read_history(path: str | Path, show: Show = str) -> History:
     return History(skip_misdated(list(unfold(lines))))
 
 
-def skim_history(path: str | Path, show: Show = str) -> History:
-    """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`."""
-    lines = rename_lines(read_both_files(Path(path)), show)
+def skim_history(path: str | Path, show: Show = str, *, with_hidden: bool = False) -> History:
+    """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`.
+
+    `with_hidden` adds the past of hidden applications, for the private site.
+    """
+    lines = read_both_files(Path(path))
+    if with_hidden:
+        lines = put_back(lines, read_lines(locate_hidden(Path(path))))
+    lines = rename_lines(lines, show)
     return History(skip_misdated(skim(lines)))
 
 
@@ -78,6 +85,11 @@ def is_writable(path: str | Path) -> bool:
 def locate_private(path: Path) -> Path:
     """Return the file with the values that a history keeps out of Git."""
     return path.parent / _PRIVATE_FOLDER / path.name
+
+
+def locate_hidden(path: Path) -> Path:
+    """Return the file with the past of the applications that a history hides. It's private too."""
+    return path.parent / _PRIVATE_FOLDER / f"hidden-{path.name}"
 
 
 def read_both_files(path: Path) -> list[State]:
@@ -153,7 +165,8 @@ def _append(
     """Add a state to a history file. `take` gets the last recorded state, and returns the new one or None.
 
     `show` gives each name's public form, also in earlier lines. Values that `is_public` rejects only go into the
-    history's private file, which Git ignores. If another build changes the history meanwhile, this starts again.
+    history's private file, which Git ignores, and the past of hidden applications moves beside that. If another
+    build changes the history meanwhile, this starts again.
 
     It raises SnapshotError if the history is another cluster's, or can't be read or written.
     """
@@ -161,10 +174,18 @@ def _append(
     stored = list(decode_lines(content, str(path)))
     private_file = locate_private(Path(path))
     private = read_lines(private_file) if is_public else []
-    lines = rename_lines(join_private(stored, private, borrows=False), show)
+    joined = join_private(stored, private, borrows=False)
+    lines = rename_lines(joined, show)
     past = skim(lines)
     state = take(past[-1] if past else None)
+    hidden = read_lines(locate_hidden(Path(path))) if is_public else []
+    newly_hidden = select_applications(joined, lambda name: not show(name)) if is_public else []
     if state:
+        # Only what's listed today comes back. An application that's gone may still be meant to be hidden.
+        listed = state.applications or {}
+        if listed_again := select_applications(hidden, lambda name: show(name) in listed):
+            lines = put_back(lines, rename_lines(listed_again, show))
+            past = skim(lines)
         last = past[-1] if past else State(state.at)
         if _is_other(last.cluster, state.cluster, rebuilt_from):
             raise SnapshotError(describe_other_history(path, last.cluster))
@@ -174,7 +195,11 @@ def _append(
     if public == stored and not is_in_conflict(Path(path)):  # there's nothing to write
         return
     try:
-        # The private file comes first, so that a full disk can't lose the values that leave the public one.
+        # The private files come first, so that a full disk can't lose the values that leave the public one.
+        if newly_hidden:
+            end = end_observation(newly_hidden, max(state.at, joined[-1].at) if state else joined[-1].at)
+            ignore_folder(private_file.parent)
+            write_whole(locate_hidden(Path(path)), encode_lines(merge_by_time((*hidden, *newly_hidden, end))))
         has_private_values = public != lines
         if has_private_values and _read_file(Path(path)) == content:
             ignore_folder(private_file.parent)

@@ -56,7 +56,7 @@ def choose_public_values(project: Project, wanted: Wanted, cluster: str = "") ->
     # The empty application stands for the whole cluster.
     chosen = {"day", *(measure.id for measure in catalogue.own_measures)}
     with_public_backups = {""} if set(decisions.protections) & set(_RECOVERY) else set()
-    for name in map(parse_measure_name, wanted.list_named_measures()):
+    for name in map(parse_measure_name, wanted.list_shown_measures()):
         if name.cluster in ("", cluster):
             shown = name._replace(application=name.application and catalogue.refer(name.application))
             chosen.add(shown.in_cluster)

@@ -71,7 +71,7 @@ class Recorder:
             return read_example_history()
         if cluster.collected_history:
             return skim_with_collected(cluster.collected_history, settings, self.edition.recall)
-        return skim_history(settings.history, self.edition.recall)
+        return skim_history(settings.history, self.edition.recall, with_hidden=cluster.facts.edition == "private")
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history, which is left empty if the file is another cluster's.

@@ -16,7 +16,7 @@ class HiddenEntries:
 
     def __init__(self, names: Names, shown: Collection[FactSet]) -> None:
         self._names = names
-        every = list(list_applications(shown)) if names.decisions.names.hide else []
+        every = list(list_applications(shown)) if names.hides_any else []
         self._belongings = HiddenBelongings(every, names)
 
     def is_belonging(self, entry: str) -> bool:
@@ -34,9 +34,12 @@ class HiddenEntries:
         return any(map(self.is_belonging, _list_entries(decisions)))
 
 
-def keep_earlier_entries(decisions: Decisions, earlier: Decisions) -> Decisions:
-    """Return a review's decisions without its new entries, which would make a hidden word count as published."""
-    kept = set(_list_entries(earlier))
+def keep_earlier_entries(decisions: Decisions, earlier: Names) -> Decisions:
+    """Return a review's decisions without its new entries, which would make a hidden word count as published.
+
+    That of a discreet program stays, since only such an entry can end its hiding.
+    """
+    kept = {*_list_entries(earlier.decisions), *(program.id for program in earlier.discreet)}
     return _remove_entries(decisions, set(_list_entries(decisions)) - kept)
 
 

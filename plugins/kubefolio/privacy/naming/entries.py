@@ -6,18 +6,29 @@ from dataclasses import replace
 from fnmatch import fnmatchcase
 from functools import cached_property
 from itertools import filterfalse
+from typing import NamedTuple
 
 from kubefolio.model.grouping.lineage import Descent
 from kubefolio.privacy.aliases import ALIAS, is_hidden
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.known import Found
 from kubefolio.privacy.naming.keys import as_listed, key_of, list_key_runs, name_image
-from kubefolio.privacy.naming.vocabulary import GENERATED
+from kubefolio.privacy.naming.vocabulary import GENERATED, ordinary
 from kubefolio.support.frozen import frozen
 
 NamespaceAndName = tuple[str, str]
 """The namespace and the name of an application."""
 _WILDCARD = re.compile(r"[*?\[]")
+
+
+class DiscreetProgram(NamedTuple):
+    """Software that's hidden until the owner publishes it by name."""
+
+    id: str
+    aliases: tuple[str, ...]
+    places: frozenset[NamespaceAndName]
+    """The applications that run it."""
+    is_chosen: bool
 
 
 @frozen
@@ -109,17 +120,39 @@ def hide_by_other_names(
         is_chosen = entries.is_hidden(other) or any(fnmatchcase(other.lower(), pattern) for pattern in patterns)
         if is_chosen and key_of(other) not in taken:
             meant.add(place)
+    return _hide_places(entries, meant, places)
+
+
+def hide_discreet(
+    entries: Entries, listed: Entries, programs: Iterable[DiscreetProgram], places: Collection[NamespaceAndName]
+) -> Entries:
+    """Hide the programs that the owner hasn't chosen, with the applications that run them.
+
+    `listed` has only the entries that `public.yml` spells out.
+    """
+    unchosen = [program for program in programs if not program.is_chosen]
+    titles = [name for program in unchosen for name in (program.id, *program.aliases)]
+    meant = {place for program in unchosen for place in program.places}
+    # The owner's pages may have an everyday word such as `downloads` or `transmission`, unless they listed that one.
+    names = (*titles, *(name for _, name in meant))
+    heirs = {key_of(name) for name in names if key_of(name) in ordinary() and not listed.is_kept_private(name)}
+    entries = _cover(entries, titles, hide=True)
+    return _hide_places(replace(entries, heirs=frozenset(heirs)), meant, places)
+
+
+def _hide_places(entries: Entries, meant: set[NamespaceAndName], places: Collection[NamespaceAndName]) -> Entries:
+    """Hide some applications by their own names, unless that would hide others, or the name is published."""
     if not meant:
         return entries
     _, shared = _list_unhidden(entries, (), set(places) - meant)
     names = {place[1] for place in meant if not any(map(entries.is_hidden, place))}
     staying = frozenset(name for name in names if key_of(name) in shared or name.lower() in entries.published)
-    return replace(_cover(entries, names - staying, hide=True), partly_hidden=staying)
+    return replace(_cover(entries, names - staying, hide=True), partly_hidden=entries.partly_hidden | staying)
 
 
 def inherit(entries: Entries, lineage: Sequence[Descent], places: Iterable[NamespaceAndName]) -> Entries:
     """Keep private what has objects of a private application."""
-    heirs = set()
+    heirs = set(entries.heirs)
     only_of_hidden = set()
     listed, shared = _list_unhidden(entries, lineage, places) if entries.hidden else ((), ())
     by_owner = entries

@@ -13,12 +13,10 @@ from kubefolio.facts.metrics import QueryResult, Series
 from kubefolio.facts.promql_text import STRING, strip_comments
 from kubefolio.privacy.aliases import ALIAS, Aliases
 from kubefolio.privacy.hosts import LISTS, Publisher
-from kubefolio.privacy.known import MATCHER, NODE_LABELS, PLAIN_LABELS
+from kubefolio.privacy.known import MATCHER, PLAIN_LABELS
+from kubefolio.privacy.metric_hosts import ADDRESS, HOST_LABELS
 from kubefolio.privacy.names import Names
 
-_ADDRESS = re.compile(r"(?P<head>(?:[a-z][a-z0-9+]*:)?//)?(?P<host>[\w.-]+|\[[\w:]+\])(?P<port>:\d*)?(?P<path>/.*)?")
-"""A URL, a share, or a host with or without its port."""
-_HOST_LABELS = frozenset({"instance", "host", "hostname", "target", "server", *NODE_LABELS})
 _WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[^\W\d_A-Z]+")
 """Also a part of `KubePodNotReady`."""
 _DEVICE = re.compile(
@@ -87,8 +85,8 @@ class OwnLabels:
         is_bucket = label == "le" and value.replace(".", "", 1).isdigit()
         if self._names.is_approved(value) or ALIAS.fullmatch(value) or is_bucket:
             return value
-        address = _ADDRESS.fullmatch(value)
-        if address and not address["host"].isdigit() and (address["head"] or address["port"] or label in _HOST_LABELS):
+        address = ADDRESS.fullmatch(value)
+        if address and not address["host"].isdigit() and (address["head"] or address["port"] or label in HOST_LABELS):
             return self._show_address(address)
         if label not in PLAIN_LABELS and (self._is_object(value) or self._names.decisions.names.others == "publish"):
             return value

@@ -1,0 +1,81 @@
+"""Software that could embarrass its owner, such as a torrent client. It's hidden until `public.yml` names it.
+
+The catalogue's column `discreet` says which. To publish it, the owner lists the program, or an application that runs
+it, under `names.publish`. Neither a pattern nor an answer for a whole kind does.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from functools import cache
+
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.image import parse_image
+from kubefolio.facts.software import Software, list_discreet, plain
+from kubefolio.model.software import our_software
+from kubefolio.privacy.applications.belongings import list_applications, list_programs
+from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.known import MIN_LENGTH, Found
+from kubefolio.privacy.names import WORD, key_of, list_key_runs, ordinary
+from kubefolio.privacy.naming.entries import DiscreetProgram, NamespaceAndName
+
+
+def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions) -> tuple[DiscreetProgram, ...]:
+    """Return the discreet programs that these clusters run. The demo has nothing to be embarrassed about."""
+    if any(facts.example for facts in shown) or not _may_have_any(found):
+        return ()
+    places = defaultdict[Software, set[NamespaceAndName]](set)
+    for application in list_applications(shown):
+        for program in list_programs(application) & list_discreet():
+            places[program].add((application.namespace, application.name))
+    programs = []
+    for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
+        is_chosen = _is_published(program, decisions, [name for _, name in used_in])
+        programs.append(DiscreetProgram(program.id, program.aliases, frozenset(used_in), is_chosen))
+    return tuple(programs)
+
+
+def names_unchosen(recorded: str, decisions: Decisions, running: Collection[DiscreetProgram]) -> bool:
+    """Return whether a name from the history has a discreet program that isn't published. It may be gone by now."""
+    chosen = {program.id for program in running if program.is_chosen}
+    for run in list_key_runs(recorded):
+        program = our_software().of_certain_name(run)
+        if (
+            program in list_discreet()
+            and program.id not in chosen
+            and not _is_published(program, decisions, [recorded])
+        ):
+            return True
+    return False
+
+
+def list_unchosen_keys(decisions: Decisions, running: Collection[DiscreetProgram]) -> set[str]:
+    """Return the keys of all discreet programs that aren't published, as a commit may name one that's gone."""
+    chosen = {program.id for program in running if program.is_chosen}
+    unchosen = (each for each in list_discreet() if each.id not in chosen and not _is_published(each, decisions, ()))
+    keys = {key_of(name) for program in unchosen for name in (program.id, program.name)}
+    return {key for key in keys if len(key) >= MIN_LENGTH and key not in ordinary()}
+
+
+def _is_published(program: Software, decisions: Decisions, applications: Collection[str]) -> bool:
+    listed = {plain(entry) for entry in decisions.names.publish if "*" not in entry}
+    return not listed.isdisjoint(map(plain, (program.id, program.name, *program.aliases, *applications)))
+
+
+def _may_have_any(found: Found) -> bool:
+    """Return False if no text has the words of such a program. That's far quicker than listing the applications."""
+    charts = (text for text, field in found["references"].items() if "chart" in field)
+    texts = (*found["names"], *found["workloads"], *found["images"], *charts)
+    words = set(WORD.findall(" ".join(texts).lower()))
+    return any(map(words.issuperset, _list_spellings()))
+
+
+@cache
+def _list_spellings() -> list[list[str]]:
+    """Return the words of each name that such a program or its image may have."""
+    return [key_of(name).split("-") for program in list_discreet() for name in _list_names(program)]
+
+
+def _list_names(program: Software) -> Iterator[str]:
+    for name in (program.id, program.name, *program.aliases):
+        yield from (name, plain(name))
+    yield from (parse_image(image).name for image in program.images)
