@@ -7,11 +7,11 @@ is rendered once here, with the site's facts but without the owner's Python, to 
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any
 
 from jinja2 import ChainableUndefined, Environment, FunctionLoader, StrictUndefined
+from jinja2.meta import find_undeclared_variables
 
 from kubefolio.authoring.named_measures import find_measures, runs_macros
 from kubefolio.authoring.written import split_front
@@ -35,14 +35,18 @@ _CONDITIONAL = re.compile(
 """All that Jinja may leave out of a page, and perhaps more."""
 
 
-class _Unknown(ChainableUndefined, StrictUndefined):
-    """What only the owner's macros define. It shows nothing, and a condition on it raises an error."""
+class _Unset(ChainableUndefined):
+    """A key that the page or the configuration lacks. It's false and empty, so it shows nothing."""
+
+    def __call__(self, *_arguments: object, **_options: object) -> _Unset:  # type: ignore[override]
+        return self
+
+
+class _Unknown(_Unset, StrictUndefined):
+    """What only the owner's macros define. It shows nothing either, but a condition on it raises an error."""
 
     def __str__(self) -> str:  # type: ignore[override]
         return ""
-
-    def __call__(self, *_arguments: object, **_options: object) -> _Unknown:  # type: ignore[override]
-        return self
 
 
 class _Link(str):
@@ -88,17 +92,18 @@ def _take_branches(body: str, front: dict[str, Any], project: Project, variables
     environment = Environment(  # noqa: S701  # it's Markdown, and nobody gets it
         extensions=[FactsExtension, Anchors, PastedCode], loader=FunctionLoader(lambda _name: "")
     )
-    environment.undefined = _Unknown
+    environment.undefined = _Unset
     environment.filters |= list_filters(read_language(project.config))
     context = {**(project.config.get("extra") or {}), **front, **variables}
     context |= {
         "config": project.config,
         "extra": project.config.get("extra"),
-        "page": {"meta": defaultdict(str, front)},
+        "page": {"meta": front},
     }
     # A tag, so that it's found in a code block too.
     context["measure"] = lambda name: _Link(f'{{{{ measure("{name}") }}}}')
     try:
-        return environment.from_string(body).render(**context)
+        unknown = dict.fromkeys(find_undeclared_variables(environment.parse(body)), _Unknown())
+        return environment.from_string(body).render(unknown | context)
     except Exception:  # noqa: BLE001  # it needs the owner's Python, or has a mistake that the engine reports
         return _CONDITIONAL.sub("", body)
