@@ -62,6 +62,8 @@ def test_an_ambiguous_line_gets_a_message_and_protects_each_reading(tmp_path, li
     assert search(tmp_path, line, page) == (is_found, [2])
 
 
-@pytest.mark.parametrize(("line", "page"), [("Tomás", "customAssets"), ("Unit #4711", "a unit"), ("  # old", "old")])
+@pytest.mark.parametrize(
+    ("line", "page"), [("Tomás", "customAssets"), ("Unit #4711", "a unit"), ("  # old", "old"), ("---", "it -- all")]
+)
 def test_a_line_protects_no_other_word(tmp_path, line, page):
     assert search(tmp_path, line, page) == (False, [])
