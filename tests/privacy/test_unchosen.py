@@ -314,6 +314,9 @@ HIDDEN = run("work/quillfeather-billing-worker", "ghcr.io/acme/worker:1", "redis
         ("Tune Quillfeather", "quillfeather"),
         ("Upgrade Redis and jellyfin", "redis"),
         ("Let rclone retry", "rclone"),
+        ("Remove vlmcsd", "vlmcsd"),
+        ("Remove transmission", "transmission"),
+        ("Use git stash", None),
         ("Drop Prowlarr, which hasn't run for a year", "prowlarr"),
         ("Upgrade PostgreSQL, and add a worker", None),
     ],
@@ -376,6 +379,7 @@ wip: false
 
 {% if false %}{{ measure("storage.backed_up") }}{% endif %}
 {% if page.meta.wip %}[One](measure:storage.off_cluster){% endif %}
+{% if page.meta.audit is defined or extra.banner %}{{ measure("storage.backed_up") }}{% endif %}
 {% if facts.nodes %}{{ measure("failure.critical_nodes") }}{% endif %}
 """,
     )

@@ -15,7 +15,7 @@ from kubefolio.model.software import our_software
 from kubefolio.privacy.applications.belongings import list_applications, list_programs
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.known import MIN_LENGTH, Found
-from kubefolio.privacy.names import WORD, key_of, list_key_runs, ordinary
+from kubefolio.privacy.names import WORD, Names, key_of, list_key_runs
 from kubefolio.privacy.naming.entries import DiscreetProgram, NamespaceAndName
 
 
@@ -48,12 +48,14 @@ def names_unchosen(recorded: str, decisions: Decisions, running: Collection[Disc
     return False
 
 
-def list_unchosen_keys(decisions: Decisions, running: Collection[DiscreetProgram]) -> set[str]:
+def list_unchosen_keys(names: Names) -> set[str]:
     """Return the keys of all discreet programs that aren't published, as a commit may name one that's gone."""
-    chosen = {program.id for program in running if program.is_chosen}
-    unchosen = (each for each in list_discreet() if each.id not in chosen and not _is_published(each, decisions, ()))
-    keys = {key_of(name) for program in unchosen for name in (program.id, program.name)}
-    return {key for key in keys if len(key) >= MIN_LENGTH and key not in ordinary()}
+    chosen = {program.id for program in names.discreet if program.is_chosen}
+    keys: set[str] = set()
+    for program in list_discreet():
+        if program.id not in chosen and not _is_published(program, names.decisions, ()):
+            keys.update(map(key_of, (program.id, program.name, *program.aliases)))
+    return {key for key in keys if len(key) >= MIN_LENGTH and our_software().of_certain_name(key)}
 
 
 def _is_published(program: Software, decisions: Decisions, applications: Collection[str]) -> bool:
