@@ -22,7 +22,7 @@ DAYS = 30
 NEW_NODE = "loft-optiplex-7"
 IMAGES = {
     "jellyfin": "jellyfin/jellyfin:10.11.0",
-    "qbittorrent": "linuxserver/qbittorrent:5.1.2",
+    "navidrome": "deluan/navidrome:0.58.0",
     "miniflux": "miniflux/miniflux:2.2.13",
 }
 WORKFLOWS = {"own": ".github/workflows/image.yml", "pages": ".github/workflows/site.yml"}
@@ -142,13 +142,13 @@ class _Month:
 
     def hide_name(self):
         self.collector.run()
-        assert self.search("qbittorrent")
+        assert self.search("navidrome")
         decisions = yaml.safe_load((self.site / "public.yml").read_text())
-        decisions["names"]["hide"] = ["qbittorrent"]
+        decisions["names"]["hide"] = ["navidrome"]
         (self.site / "public.yml").write_text(yaml.safe_dump(decisions))
         self.push()
         self.publish()  # before the collector's next run
-        assert not self.search("qbittorrent")
+        assert not self.search("navidrome")
         self.collector.run()
 
     def use_requirement(self):
@@ -173,7 +173,7 @@ def month(way, start_apiserver, servers, serve_site, tmp_path):
     """Return the site after the owner's first day, on which they followed `init` and `doctor`."""
     cluster = start_apiserver(crds=build_crds(), audit=False)
     objects = [thing("v1", "Namespace", "/argocd"), node("cellar-m720-a")]
-    cluster.create_many([*objects, *application("jellyfin"), *application("qbittorrent")])
+    cluster.create_many([*objects, *application("jellyfin"), *application("navidrome")])
     world = World(tmp_path, cluster, datetime.now(UTC) - timedelta(days=1))  # the API server's clock fits day 1
     world.run("git init --bare --initial-branch=main host/ann/notes", tmp_path, tmp_path)
     host = servers.enter_context(running_code_host(tmp_path / "host", TOKEN))
@@ -212,7 +212,7 @@ def test_the_served_site_follows_the_cluster_for_a_month(month, days_between_bui
             month.publish()
             assert f"10.11.{day}" in month.get("cluster/applications/jellyfin/")
 
-    assert not month.search("qbittorrent")
+    assert not month.search("navidrome")
     assert re.search("Collector +last pushed on ", month.doctor())
     branches = laptop.run("git ls-remote --heads origin | cut -f 2").split()
     assert branches == ["refs/heads/main", "refs/heads/snapshots/site"]
