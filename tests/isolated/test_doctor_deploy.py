@@ -144,7 +144,10 @@ def test_doctor_tries_the_edition_that_the_pod_will_build(computer):
     assert "the public site builds" in said
     assert "private site" not in said
 
-    replace_in(site / "deploy/values.yaml", "edition: public", "")
+    replace_in(site / "deploy/values.yaml", "edition: public", "# no edition")
+    assert "so the pod builds nothing" in examine(computer, site)[0]
+
+    replace_in(site / "deploy/values.yaml", "# no edition", "edition: private")
     said, steps = examine(computer, site)
     assert "the private site builds" in said
     assert "open to the internet through IngressRoute portfolio/portfolio" in said
