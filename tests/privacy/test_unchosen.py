@@ -268,6 +268,11 @@ def test_a_kind_that_is_named_after_a_hidden_program_gets_an_alias():
     assert shown == {"hidden", "MediaServer"}
 
 
+def test_an_application_that_is_only_named_after_a_discreet_program_is_hidden():
+    facts = read_objects([JELLYFIN, run("edge/sonarr-external", "nginx:1.29")])
+    assert redactor(facts).names.hides("sonarr-external")
+
+
 def test_a_backup_tool_with_the_name_of_a_discreet_program_stays_listed():
     facts = read_objects([run("backup/stash", "appscode/stash:v0.37.0")])
     assert not redactor(facts).names.hides_any

@@ -25,7 +25,9 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
         return ()
     places = defaultdict[Software, set[NamespaceAndName]](set)
     for application in list_applications(shown):
-        for program in list_programs(application) & list_discreet():
+        # An application such as `sonarr-external` may only be a route to a program on another computer.
+        named = filter(None, map(our_software().of_certain_name, list_key_runs(application.name)))
+        for program in list_programs(application).union(named) & list_discreet():
             places[program].add((application.namespace, application.name))
     programs = []
     for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
@@ -66,7 +68,7 @@ def _is_published(program: Software, decisions: Decisions, applications: Collect
 def _may_have_any(found: Found) -> bool:
     """Return False if no text has the words of such a program. That's far quicker than listing the applications."""
     charts = (text for text, field in found["references"].items() if "chart" in field)
-    texts = (*found["names"], *found["workloads"], *found["images"], *charts)
+    texts = (*found["applications"], *found["names"], *found["workloads"], *found["images"], *charts)
     words = set(WORD.findall(" ".join(texts).lower()))
     return any(map(words.issuperset, _list_spellings()))
 
