@@ -37,6 +37,7 @@ def search(folder, line, page):
         ("- “Vandermolen, Quill”", "Vandermolen, Quill"),
         ('"Vandermolen" #landlord', "Vandermolen"),
         ("-Vandermolen", "Vandermolen"),
+        ('-"Vandermolen"', "Vandermolen"),
         ("\u2013 Vandermolen", "Vandermolen"),
         ("'D''Arcy Foods'", "D'Arcy Foods"),
         ("Unit #4711", "Unit #4711"),

@@ -12,7 +12,7 @@ NO_FILE = "/dev/null"
 _INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200e\u200f\u2060"))
 """The byte order mark, and what comes along with pasted text: with one of these, a private value would never match."""
 _LINE = re.compile(
-    r"""(?:[-–—*•](?:\s+|\b))?(?:["'“‘„«](?P<quoted>.+?)["'”’“»],?(?:\s*\#.*)?|(?P<bare>.+?)(?:\s+\#(?:\s.*)?)?)"""  # noqa: RUF001
+    r"""(?:[-–—*•](?![-–—*•])\s*)?(?:["'“‘„«](?P<quoted>.+?)["'”’“»],?(?:\s*\#.*)?|(?P<bare>.+?)(?:\s+\#(?:\s.*)?)?)"""  # noqa: RUF001
 )
 """A value as in a list of YAML or Markdown, perhaps with quotes and a comment."""
 _DOUBTFUL = re.compile(r"""["'”’]?(?:[,;]\s*|\t+|(?P<comment>\s*\#(?!\d).*))["'“‘]?""")  # noqa: RUF001
