@@ -273,6 +273,11 @@ def test_an_application_that_is_only_named_after_a_discreet_program_is_hidden():
     assert redactor(facts).names.hides("sonarr-external")
 
 
+def test_publishing_a_namesake_does_not_publish_the_program():
+    facts = read_objects([run("media/tv", "linuxserver/sonarr:4.0.1"), run("web/sonarr-docs", "nginx:1.29")])
+    assert redactor(facts, names=Choice(publish=("sonarr-docs",))).names.hides("tv")
+
+
 def test_a_backup_tool_with_the_name_of_a_discreet_program_stays_listed():
     facts = read_objects([run("backup/stash", "appscode/stash:v0.37.0")])
     assert not redactor(facts).names.hides_any
@@ -404,5 +409,6 @@ def test_a_condition_that_only_the_owners_python_knows_publishes_no_measure(tmp_
     site.write(
         "docs/index.md", '# Home\n\n{% if is_early %}Soon.{% else %}{{ measure("storage.backed_up") }}{% endif %}\n'
     )
+    site.write("docs/later.md", '# Later\n\n{% if not page.title %}{{ measure("storage.backed_up") }}{% endif %}\n')
     site.succeed("build")
     assert "storage.backed_up" not in site.read("site/facts.json")

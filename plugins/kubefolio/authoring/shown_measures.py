@@ -7,6 +7,7 @@ is rendered once here, with the site's facts but without the owner's Python, to 
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any
 
@@ -98,7 +99,7 @@ def _take_branches(body: str, front: dict[str, Any], project: Project, variables
     context |= {
         "config": project.config,
         "extra": project.config.get("extra"),
-        "page": {"meta": front},
+        "page": defaultdict[str, object](_Unknown, meta=front),
     }
     # A tag, so that it's found in a code block too.
     context["measure"] = lambda name: _Link(f'{{{{ measure("{name}") }}}}')

@@ -24,14 +24,19 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
     if any(facts.example for facts in shown) or not _may_have_any(found):
         return ()
     places = defaultdict[Software, set[NamespaceAndName]](set)
+    running = defaultdict[Software, list[str]](list)
     for application in list_applications(shown):
+        run_by_it = list_programs(application)
+        for program in run_by_it:
+            running[program].append(application.name)
         # An application such as `sonarr-external` may only be a route to a program on another computer.
         named = filter(None, map(our_software().of_certain_name, list_key_runs(application.name)))
-        for program in list_programs(application).union(named) & list_discreet():
+        for program in run_by_it.union(named) & list_discreet():
             places[program].add((application.namespace, application.name))
     programs = []
     for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
-        is_chosen = _is_published(program, decisions, [name for _, name in used_in])
+        # To publish a mere namesake isn't to publish the program that runs beside it.
+        is_chosen = _is_published(program, decisions, running[program] or [name for _, name in used_in])
         programs.append(DiscreetProgram(program.id, program.aliases, frozenset(used_in), is_chosen))
     return tuple(programs)
 
