@@ -29,12 +29,11 @@ from kubefolio.model.applications import Application, list_apart, list_units
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
 from kubefolio.model.software import our_software, plain
 from kubefolio.privacy.aliases import ALIAS, Aliases, is_hidden
-from kubefolio.privacy.applications.belongings import list_hosts
+from kubefolio.privacy.applications.belongings import CAPITAL, list_hosts
 from kubefolio.privacy.names import KIND, WORD, Names, ordinary
 from kubefolio.privacy.reference.hidden import withhold_hidden_rows
 from kubefolio.privacy.transform import Step, Transform
 
-_CAPITAL = re.compile("(?<=[a-z])(?=[A-Z])")
 _VERSION = re.compile(r"\bv?\d+(?:\.\d+)+")
 _TOKEN = re.compile(rf"{ALIAS.pattern}|{KIND.pattern}|[\w.-]+\.io\b|{WORD.pattern}")
 """An alias, a kind, an API group or a word."""
@@ -110,7 +109,7 @@ class HiddenApplications:
 
     def _unname_kind[Object: (DeclaredDocument, ManagedObject, Owner)](self, fact: Object) -> Object:
         """Return an object with an alias for a kind that's named after a hidden application, as `SonarrIndexer` is."""
-        spellings = (fact.kind, *_CAPITAL.split(fact.kind))
+        spellings = (fact.kind, *CAPITAL.split(fact.kind))
         return replace(fact, kind=self._conceal(fact.kind)) if any(map(self._is_hidden_program, spellings)) else fact
 
     def _is_hidden_program(self, word: str) -> bool:

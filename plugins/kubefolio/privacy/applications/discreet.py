@@ -20,7 +20,7 @@ from kubefolio.privacy.naming.entries import DiscreetProgram, NamespaceAndName
 
 
 def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions) -> tuple[DiscreetProgram, ...]:
-    """Return the discreet programs that these clusters run. The demo has nothing to be embarrassed about."""
+    """Return the discreet programs that these clusters run. The demo is invented, so it hides none."""
     if any(facts.example for facts in shown) or not _may_have_any(found):
         return ()
     places = defaultdict[Software, set[NamespaceAndName]](set)
