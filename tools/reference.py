@@ -15,6 +15,7 @@ from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet, readings
 from kubefolio.measures import MEASURES
 from kubefolio.measures.base import Measure
+from kubefolio.measures.direction import find_direction
 from kubefolio.measures.standard.rules import RULES
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.pages import PAGES
@@ -203,7 +204,8 @@ def list_measures() -> Iterator[str]:
         "You can [add your own](../how-to/add-your-own-measures.md). "
         "A linked name leads to the full rules.\n\n"
         "A measure marked with `@` can be limited to one application, as in `pods.restarts@immich`. "
-        "An application's version is `version@immich`."
+        "An application's version is `version@immich`.\n\n"
+        "The mark ↓ means that less is better, so a [target](claims.md#expectations) of `3` is a maximum."
     )
     yield from head("Measures", "Every number that kubefolio knows, and what it counts.", text)
     by_topic: dict[str, list[Measure]] = {topic: [] for topic in _TOPICS}
@@ -236,6 +238,8 @@ def _name(measure: Measure, ids: set[str]) -> str:
     text = ", ".join([name, *other_windows])
     if measure.per_application:
         text += " `@`"
+    if find_direction(measure) == "maximum":
+        text += " ↓"
     period = re.search(r"(\d+) (hours|days)$", measure.title)
     if period and f" {period[1]} " not in _define(measure):
         text += f" (last {period[0]})"

@@ -70,8 +70,7 @@ FLEET = measure_fleet({"home": with_nodes(3, 3), "lab": with_nodes(1, 2)})
 def test_a_bare_number_has_the_meaning_of_its_place():
     assert [judge(as_claim, "nodes.total", number).outcome for number in "234"] == ["fails", "holds", "fails"]
     assert [judge(as_target, "nodes.total", number).outcome for number in "234"] == ["holds", "holds", "fails"]
-    with pytest.raises(KubefolioError, match="'3' needs a direction"):
-        judge(as_row, "nodes.total", "3")
+    assert [judge(as_row, "nodes.total", number).outcome for number in "234"] == ["holds", "holds", "fails"]
     shares = [judge(place, "gitops.share", "95 %").claim.expect for place in (as_claim, as_target, as_row)]
     assert shares == ["95 %", ">= 95 %", ">= 95 %"]
 

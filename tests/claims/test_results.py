@@ -28,7 +28,7 @@ def test_a_row_has_a_measure_and_a_target_or_is_the_owners_word():
 
     assert read(HEAD + rows) == [
         (3, "RPO", "backups.recovery_point", "< 1 hora"),
-        (4, "etcd | API", "api.availability.30d", ">= 99.9 %"),
+        (4, "etcd | API", "api.availability.30d", "99.9 %"),
         (5, "Failover: ~25s", "", ""),
     ]
 
@@ -56,9 +56,6 @@ def test_a_table_can_be_only_the_owners_word():
 @pytest.mark.parametrize(
     ("page", "message"),
     [
-        (HEAD + "| Lag | 30 min | [1](result:a.b) | |", "3: Lag: the target '30 min' needs a direction. Write < 30"),
-        (HEAD + "| Errors | 2% | [1](result:a.b) | |", "3: Errors: the target '2%' needs a direction"),
-        (HEAD + "| Disk | 80% | [1](result:a.b) | |", "3: Disk: the target '80%' needs a direction"),
         (HEAD + "| Tests | Monthly | [1](result:a.b) | |", "3: Tests: the target 'Monthly' can't be compared"),
         (HEAD + "| Lag | 1-2 s | [1](result:a.b) | |", "3: Lag: the target '1-2 s' can't be compared"),
         (HEAD + "| Tests | - | [1](result:a.b) | |", "3: Tests: it has no target"),
@@ -115,7 +112,7 @@ def settle(target, unit, heading="Target", language="en", title="Row"):
         ("> 1,000,000", "count", {}, ">", "1000000"),
         ("> 10.000", "count", {"language": "es"}, ">", "10000"),
         ("99.9%+", "ratio", {}, ">=", "0.999"),
-        ("99.999 %", "ratio", {"language": "es"}, ">=", "0.99999"),
+        ("> 99.999 %", "ratio", {"language": "es"}, ">", "0.99999"),
         ("< 1.500 ms", "seconds", {"language": "es"}, "<", "1.5"),
         ("< 1,500 s", "seconds", {"language": "es"}, "<", "1.5"),
         ("< 1.500 s", "seconds", {}, "<", "1.5"),
@@ -125,7 +122,7 @@ def settle(target, unit, heading="Target", language="en", title="Row"):
         ("< 200", "seconds", {"title": "Latency [ms]"}, "<", "0.2"),
         ("< 2 s", "seconds", {"heading": "Target (ms)"}, "<", "2"),
         ("> 200", "count", {"heading": "Target (ms)"}, ">", "200"),
-        ("99.9", "ratio", {"heading": "SLO %"}, ">=", "0.999"),
+        (">= 99.9", "ratio", {"heading": "SLO %"}, ">=", "0.999"),
         ("> 99.9", "ratio", {}, ">", "0.999"),
         ("< 5", "ratio", {}, "<", "0.05"),
         ("< 1", "ratio", {"heading": "Target (%)"}, "<", "0.01"),

@@ -8,6 +8,7 @@ Terms:
 - The *ledger* is all claims of a site, whichever file they're in.
 - An *expectation* is what a claim asks of its measure, such as `>= 3`. A *target* is a claim that's shown with its
   measure, and a *result* is one that comes from a row of a page's table of results.
+- A number without an operator is *bare*. In a target of any kind, `check_claims` gives it its measure's direction.
 - The *outcomes* `holds`, `fails`, `cannot-tell` and `stated` are "met", "missed", "can't tell" and "my word" on a page.
 - A `ClaimResult`, or *verdict*, is a claim with its outcome. It has nothing to do with `model.verdict`.
 - `taken` is the measurement that a claim was compared with.

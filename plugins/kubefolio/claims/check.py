@@ -10,7 +10,7 @@ from typing import Literal
 
 from kubefolio.claims.expectation import build_test, is_all, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, Ledger
-from kubefolio.claims.targets import settle_target
+from kubefolio.claims.targets import NO_DIRECTION, assume_direction, settle_target
 from kubefolio.claims.totals import (
     NOT_ITS_TOTAL,
     add_total,
@@ -90,7 +90,8 @@ def _settle(claim: Claim, measured: Mapping[str, Measurement]) -> Claim:
     if claim.is_target:  # a wrong total in a target only gets a remark
         claim = replace(claim, remark=_explain_wrong_total(claim, taken, measured))
     if not is_all(claim.expect) or taken.measure.unit == "text":
-        return settle_target(claim, taken.measure.unit) if claim.typed else claim
+        claim = settle_target(claim, taken.measure.unit) if claim.typed else claim
+        return assume_direction(claim, taken.measure)
     _, total_name = split_total(claim.measure)
     if not total_name and taken.measure.unit == "ratio":  # a share has its total built in
         return replace(claim, expect=">= 100 %")
@@ -174,6 +175,8 @@ def _judge(claim: Claim, measured: Mapping[str, Measurement]) -> ClaimResult:
     failures = measured.get(name_failures(taken.measure)) if claim.expects_all else None
     if failures and not failures.measure.is_owners:
         taken = cover_failures(taken, failures)
+    if claim.lacks_direction:
+        return ClaimResult(claim, "cannot-tell", NO_DIRECTION, taken)
     if claim.expects_all and taken.total:
         claim = replace(claim, expect=f">= {_spell_total(taken.total)}")
     if claim.is_result and taken.doubt == STAND_IN:  # a row stops no build, so an outage needn't excuse its miss

@@ -1,7 +1,7 @@
 """What claims, targets and results expect: `>= 30`, `under 5 min`, `all`, `in [a, b]`, `contains x`, `~ 1.34`.
 
-Only a value without an operator depends on its place: a claim expects exactly that, a target at least that
-(`assume_minimum`), and a row of results must say which (`results.read_target`).
+Only a value without an operator depends on its place: a claim expects exactly that, and any target expects that or
+better (`targets.assume_direction`).
 
 Versions in a cluster look like `v1.34.6+k3s1` or `Talos (v1.13.4)`. Only numbers and pre-releases are compared.
 """
@@ -31,6 +31,7 @@ _IN_WORDS = {
     ">": r"over|above|(more|greater) than|más de|(superior|mayor) (a|de|que)",
 }
 _AFTERWARDS = {"<=": r"or (less|fewer)|o menos|max\.?", ">=": r"or more|o más"}
+_NUMBER_FIRST = re.compile(r"[-+]?\.?\d")
 _ALL = re.compile(r"(?:[=>]= ?)?(?:all|tod[oa]s)", re.IGNORECASE)
 _ORDER: dict[str, Callable[[Decimal, Decimal], bool]] = {
     ">=": operator.ge,
@@ -64,10 +65,9 @@ def spell_expectation(text: str) -> str:
     return re.sub(r"(?<=\d),(?=\d+ ?%)", ".", text)
 
 
-def assume_minimum(text: str) -> str:
-    """Return a target as an expectation, in which a number alone is a minimum."""
-    text = spell_expectation(text)
-    return f">= {text}" if text[:1].isdigit() else text
+def is_bare(text: str) -> bool:
+    """Return whether an expectation begins with a number that has no operator, as in `3` or `300 ms`."""
+    return bool(_NUMBER_FIRST.match(spell_expectation(text)))
 
 
 def is_all(text: str) -> bool:

@@ -9,7 +9,7 @@ from typing import Any, Literal
 
 import yaml
 
-from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
+from kubefolio.claims.expectation import is_all, is_bare, parse_terms, spell_expectation
 from kubefolio.measures.part_and_total import list_names
 from kubefolio.support.bounded_yaml import YamlLimitError
 from kubefolio.support.errors import LedgerError
@@ -63,6 +63,8 @@ class Claim:
     """Whether it's a row in a table of results."""
     typed: TypedTarget | None = None
     """The target of such a row."""
+    is_promise: bool = False
+    """Whether it's the target of an incident's action item."""
     remark: str = ""
     """For the owner: how an ambiguous target was read, or why a target can have no verdict."""
     expects_all: bool = False
@@ -80,6 +82,11 @@ class Claim:
         return self.names[:1] if self.is_target and has_number else self.names
 
     @property
+    def lacks_direction(self) -> bool:
+        """Whether it's any kind of target with a number alone. Once it's checked, only if its measure has none."""
+        return (self.is_target or self.is_result or self.is_promise) and is_bare(self.expect)
+
+    @property
     def sentence(self) -> str:
         """Return the sentence in the current language."""
         return self._in_words("says", self.says)
@@ -94,7 +101,7 @@ class Claim:
         return next((text for name, language, text in self.translations if (name, language) == (key, code)), otherwise)
 
 
-_NOT_KEYS = ("place", "translations", "is_target", "is_result", "typed", "remark", "expects_all")
+_NOT_KEYS = ("place", "translations", "is_target", "is_result", "typed", "is_promise", "remark", "expects_all")
 KEYS = tuple(field.name for field in fields(Claim) if field.name not in _NOT_KEYS)
 _ID = re.compile(r"[a-z0-9]+([._-][a-z0-9]+)*")
 TRANSLATED = ("says", "stated")

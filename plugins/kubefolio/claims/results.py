@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise, takewhile
 
-from kubefolio.claims.expectation import is_all, parse_terms, spell_expectation
+from kubefolio.claims.expectation import is_all, is_bare, parse_terms, spell_expectation
 from kubefolio.claims.ledger import Claim, Ledger, TypedTarget, refuse, spell_measure_name
 from kubefolio.claims.totals import advise_all
 from kubefolio.support.frozen import frozen
@@ -35,9 +35,9 @@ _MARKUP = re.compile(
 )
 _TARGET = re.compile(r"(target|goal|objective|benchmark|sl[oa]|objetivo|meta)s?\b", re.IGNORECASE)
 _STATUS = re.compile(r"status|state|met\??|estado|cumplido|", re.IGNORECASE)
-_HIGH_SHARE = re.compile(r"(100|9\d)(\.\d+)? ?%")
 _COMPARISON = re.compile(r"[<>=!~]|in ?\[|contains ")
-_AMOUNT = re.compile(r"[\d.,]+ ?[^\d\s+-]*")
+_AMOUNT = re.compile(r"[\d.,]+ ?[^\d\s+-]*( ?\d+ ?[a-z]+)*")
+"""Like `3`, `99.9 %` or `1 h 30 min`."""
 _BRACKETS = re.compile(r" \[([^\W\d]+|%)\]$")
 _UNIT = re.compile(r"(?:[(\[,/]|\b[ie]n ) ?(?:[ie]n )?([^\W\d]+|%)\.? ?[)\]]?$|(%)$")
 """The end of a heading like `Target (ms)`."""
@@ -107,17 +107,11 @@ def find_units(*titles: str) -> tuple[str, ...]:
     return tuple(end[1] or end[2] for end in ends if end)
 
 
-def read_target(cell: str, units: Sequence[str] = (), measure: str = "") -> str:
-    """Return the expectation in a cell, or raise ValueError. A high share alone is a minimum."""
+def read_target(cell: str, measure: str = "") -> str:
+    """Return the expectation in a cell, or raise ValueError."""
     target = spell_expectation(strip_markup(cell))
-    if is_all(target):
+    if is_all(target) or (is_bare(target) and _AMOUNT.fullmatch(target)):
         return target
-    if "%" in units and _HIGH_SHARE.fullmatch(share := spell_expectation(f"{target} %")):
-        target = share
-    if _HIGH_SHARE.fullmatch(target):
-        return f">= {target}"
-    if _AMOUNT.fullmatch(target):
-        raise ValueError(f"the target '{target}' needs a direction. Write < {target}, > {target} or = {target}")
     if not _COMPARISON.match(target):
         problem = f"the target '{target}' can't be compared with a value" if target.strip("-–—") else "it has no target"  # noqa: RUF001
         advice = advise_all(measure) or "Write one like < 30 min or >= 99.9 %"
@@ -200,5 +194,5 @@ def _read_row(headings: Sequence[str], row: Sequence[Cell], columns: Columns, cl
     if columns.target is None:
         raise ValueError("its table has no targets. Add a column with the heading Target")
     units = find_units(row[0].text, headings[columns.target], headings[columns.value])
-    target = read_target(row[columns.target].text, units, measure)
+    target = read_target(row[columns.target].text, measure)
     return replace(claim, measure=measure, expect=target, typed=TypedTarget(target, units, language))

@@ -1,4 +1,4 @@
-"""Read the target of a row as its page means it: in the page's language, and in the unit of its column."""
+"""Read a target as its owner means it: in its measure's direction, and in the language and the unit of its table."""
 
 from __future__ import annotations
 
@@ -10,8 +10,11 @@ from decimal import Decimal
 from babel import Locale, UnknownLocaleError
 from babel.numbers import get_decimal_symbol, get_group_symbol
 
-from kubefolio.claims.expectation import parse_amount, parse_terms
+from kubefolio.claims.expectation import is_bare, parse_amount, parse_terms
 from kubefolio.claims.ledger import Claim, TypedTarget
+from kubefolio.measures import Measure
+from kubefolio.measures.direction import find_direction
+from kubefolio.support.language import Message
 
 BARE_NUMBER = re.compile(r"[-+]?[\d.,' _]*\d")
 _ONE_GROUP = re.compile(r"(?<![\d.,])([1-9]\d{0,2})([.,])(\d{3})(?![\d.,])")
@@ -19,6 +22,19 @@ _ONE_GROUP = re.compile(r"(?<![\d.,])([1-9]\d{0,2})([.,])(\d{3})(?![\d.,])")
 _ONE_PERCENT = Decimal("0.01")
 _SYMBOLS = {"seconds": "s", "minutes": "min", "days": "d", "bytes": "B"}
 """The units that a reader can't guess, and the symbol of each."""
+_OPERATORS = {"minimum": ">=", "maximum": "<="}
+NO_DIRECTION = Message("its target doesn't say whether it's a minimum or a maximum")
+
+
+def assume_direction(claim: Claim, measure: Measure) -> Claim:
+    """Return a target whose number alone has become "that or better", or that has a remark if we don't know which."""
+    if not claim.lacks_direction:
+        return claim
+    amount = claim.expect
+    if direction := find_direction(measure):
+        return replace(claim, expect=f"{_OPERATORS[direction]} {amount}")
+    advice = f'Write ">= {amount}" or "<= {amount}"'
+    return replace(claim, remark=f"kubefolio can't tell whether '{amount}' is a minimum or a maximum. {advice}")
 
 
 def settle_target(claim: Claim, unit: str) -> Claim:
@@ -37,6 +53,8 @@ def settle_target(claim: Claim, unit: str) -> Claim:
         comparisons.append(f"{term.operator} {amount}")
         is_guessed = is_guessed or not is_clear
     expect = ", ".join(comparisons)
+    if is_bare(claim.expect):
+        expect = expect.removeprefix("== ")
     if parse_terms(expect) == terms and not is_guessed:
         return claim
     remark = f"the target '{typed.text}' is read as '{expect}'. Write that, or what you mean" if is_guessed else ""

@@ -20,6 +20,7 @@ Rules:
 - Compare a value with a target through `base.Measurement.decide`, which allows for bounds, and returns None if it
   can't tell.
 - A generated page may only ask for an ID in `reserved.py`, because the owner can replace any other measure.
+- `direction.py` says for every built-in measure whether less is better.
 - `audit.py` says which measures are private while the owner hides the audit.
 """
 

@@ -26,6 +26,11 @@ def _sum_up(name: str, function: str, promql: str, scale: str = "") -> Query:
     return Query(name, f"2 * {function}(({promql})[{DAYS}d:2m]){scale}", replaces=(earlier,))
 
 
+def is_from_sensor(measure: Measure) -> bool:
+    """Return whether a measure is power, energy or its cost. The owner's queries can't have these units."""
+    return measure.unit in ("watts", "kwh") or measure.unit.isupper()
+
+
 def build_measures(promql: str, price: float, currency: str) -> tuple[tuple[Measure, ...], tuple[Query, ...]]:
     """Return what is measured of watts, and the queries for it; without a currency there's no cost."""
     now = Query("power.usage", promql)

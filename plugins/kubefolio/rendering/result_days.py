@@ -57,7 +57,7 @@ class _Tally(NamedTuple):
 def read_days(verdict: ClaimResult, past: Iterable[State]) -> Days | None:
     """Return a chart of each day's worst value, and how often the target was met; None for text or without a past."""
     taken = verdict.taken
-    if not (taken and taken.observed_at) or taken.measure.unit == "text":
+    if not (taken and taken.observed_at) or taken.measure.unit == "text" or verdict.claim.lacks_direction:
         return None
     first_day = taken.observed_at.toordinal() - _TODAY
     if verdict.claim.expects_all:

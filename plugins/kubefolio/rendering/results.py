@@ -158,7 +158,7 @@ def _qualify(taken: Measurement) -> str:
 def _has_target(claim: Claim, target: str) -> bool:
     typed = claim.typed or TypedTarget(claim.expect)
     try:
-        return typed.text == read_target(target, typed.units)
+        return typed.text == read_target(target)
     except ValueError:
         return False
 
@@ -167,7 +167,7 @@ def _spell_target(claim: Claim, typed: str, unit: str) -> str:
     """Return a target in the owner's words, with the direction and the unit that were read into it."""
     if claim.expects_all:
         return typed
-    if claim.remark or (typed[:1].isdigit() and "+" not in typed):
+    if claim.remark or (typed.lstrip(".")[:1].isdigit() and "+" not in typed):
         read = _use_signs(claim.expect)
         return read if unit == "text" else _DECIMAL_POINT.sub(localise("."), read)
     symbol = _FINAL_UNIT.search(claim.expect)

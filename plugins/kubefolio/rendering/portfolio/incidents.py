@@ -13,7 +13,7 @@ import yaml
 from markupsafe import Markup
 
 from kubefolio.claims import Ledger, check_claims
-from kubefolio.claims.expectation import assume_minimum
+from kubefolio.claims.expectation import spell_expectation
 from kubefolio.claims.ledger import Claim
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.measures.availability import Objective, read_window
@@ -149,6 +149,8 @@ class FollowUp(NamedTuple):
     state: MarkedState
     proof: Markup
     what: str
+    remark: str = ""
+    """For the owner: why its own target can have no verdict."""
 
 
 class IncidentLink(NamedTuple):
@@ -264,7 +266,7 @@ def _judge(page_data: PageData, promise: Promise, page: str) -> FollowUp:
     targets = (claim for claim in page_data.ledger.claims if claim.is_target)
     site_wide = next((claim for claim in targets if promise.measure in (claim.measure, claim.names[0])), None)
     measure = promise.measure
-    expect = assume_minimum(promise.target)
+    expect = spell_expectation(promise.target)
     if site_wide and not expect:
         measure = site_wide.measure  # with its total
         expect = site_wide.expect
@@ -272,14 +274,15 @@ def _judge(page_data: PageData, promise: Promise, page: str) -> FollowUp:
     if not expect and part in page_data.measured:  # the site's target was removed
         proof = render_measure(page_data.measured[part], page)
         return FollowUp(state_of_verdict("cannot-tell"), proof, promise.what)
-    claim = Claim(promise.measure, promise.what, Place(page, 1), measure, expect, is_target=not promise.target)
+    place = Place(page, 1)
+    claim = Claim(promise.measure, promise.what, place, measure, expect, is_target=not promise.target, is_promise=True)
     (verdict,) = check_claims(Ledger((claim,)), page_data.measured)
     assert verdict.taken  # noqa: S101  # it has a measure
     title = site_wide.says if site_wide else tr_known(verdict.taken.measure.title)
     words = {"holds": MarkedState(tr("Done"), "good"), "fails": MarkedState(tr("Not yet"), "warn")}
     state = word_verdict(verdict) if verdict.is_so_far else words.get(verdict.outcome, state_of_verdict("cannot-tell"))
     proof = fill("{}: {}", encode(title), render_measure(verdict.taken, page))
-    return FollowUp(state, proof, promise.what)
+    return FollowUp(state, proof, promise.what, verdict.claim.remark if promise.target else "")
 
 
 def list_all(page_data: PageData, written: tuple[Incident, ...], page: str) -> tuple[IncidentLink, ...]:
