@@ -33,6 +33,7 @@ from tests.sources.gitops.conftest import GitFolder
 
 EXAMPLE = read_example()
 """Everything was down on 8 November from 03:10 to 03:40."""
+COVERS = "not counting rollbacks or hotfixes, only failed rollouts and outages right after one"
 SHOP = """\
 apiVersion: argoproj.io/v1alpha1
 kind: Application
@@ -76,14 +77,14 @@ def test_commits_deployments_and_outages_give_the_four_metrics(tmp_path: Path) -
     assert metrics(msgspec.structs.replace(facts, history=read.history)) == {
         "deployments": "4",
         "lead_time": "12\u00a0min for the 2 commits observed",  # 4 and 20 minutes; the last commit changed nothing
-        "failure_rate": "25% counting failed rollouts and outages right after one",
+        "failure_rate": f"25% {COVERS}",
         "recovery_time": "30\u00a0min",
     }
 
 
 def test_undecidable_metrics_are_never_zero() -> None:
     quiet = metrics(deployed(at(1, "12:00"), at(20, "12:00")))
-    assert quiet["failure_rate"] == "0% counting failed rollouts and outages right after one"
+    assert quiet["failure_rate"] == f"0% {COVERS}"
     assert quiet["recovery_time"] == "no deployment by Argo CD or Flux was followed by an outage"
     assert quiet["lead_time"] == "no commit in Git belongs to a deployment of these 30 days"
     blind = metrics(msgspec.structs.replace(deployed(at(8, "03:05")), queries=FactSet().queries))
@@ -100,7 +101,7 @@ def test_an_ongoing_outage_counts_with_its_time_so_far() -> None:
     facts = deployed(at(8, "03:05"))
     origin = msgspec.structs.replace(facts.queries.origin, observed_at=at(8, "03:40"))
     during = metrics(msgspec.structs.replace(facts, queries=msgspec.structs.replace(facts.queries, origin=origin)))
-    assert during["failure_rate"] == "100% counting failed rollouts and outages right after one"
+    assert during["failure_rate"] == f"100% {COVERS}"
     assert during["recovery_time"] == "at least 30\u00a0min"
 
 
@@ -155,7 +156,7 @@ def test_the_history_keeps_what_argo_cd_forgets_and_no_name() -> None:
     assert "shop" not in str(past.deployments)
     forgetful = keeping(2, deployed(*times))
     assert measure("deployments", forgetful, past).text == "4"
-    assert measure("failure_rate", forgetful, past).text == "25% counting failed rollouts and outages right after one"
+    assert measure("failure_rate", forgetful, past).text == f"25% {COVERS}"
     deleted = replace(EXAMPLE, argocd_applications=found())
     assert measure("recovery_time", deleted, past).value == 30
     assert measure("lead_time", deleted, past).value == 4
@@ -175,7 +176,7 @@ def test_a_repeated_revision_stays_no_deployment_once_it_is_the_oldest() -> None
 @pytest.mark.parametrize(("day", "is_met"), [("10-30", True), ("11-09", None)])
 def test_an_outage_before_the_oldest_deployment_may_be_a_failure(day, is_met) -> None:
     taken = measure("failure_rate", keeping(2, deployed(datetime.fromisoformat(f"2026-{day}T12:00Z"), at(20, "12:00"))))
-    assert taken.text == "0% of the 2 deployments observed, counting failed rollouts and outages right after one"
+    assert taken.text == f"0% of the 2 deployments observed, {COVERS}"
     assert taken.decide(lambda value: value < 0.1) is is_met
 
 
@@ -214,6 +215,21 @@ def test_a_commit_that_waits_counts_in_the_lead_time() -> None:
     assert measure("lead_time", changed(facts, sync=U("OutOfSync"))).bounds == ((10 + 1440) / 2, inf)
 
 
+def with_outage(facts: FactSet, start: datetime, minutes: int) -> FactSet:
+    """Return facts in which everything was down for some minutes."""
+    first = minute_of(start)
+    results = []
+    for result in facts.queries.known:
+        if not result.uptime:
+            results.append(result)
+            continue
+        spans = result.uptime.spans
+        down = [replace(span, share=0) for span in clip(spans, first, first + minutes)]
+        spans = (*clip(spans, 0, first), *down, *clip(spans, first + minutes, minute_of(result.uptime.until)))
+        results.append(replace(result, uptime=replace(result.uptime, spans=spans)))
+    return replace(facts, queries=replace(found(*results), origin=facts.queries.origin))
+
+
 def unobserved(facts: FactSet, start: datetime, end: datetime) -> FactSet:
     """Return facts without data about uptime between two times."""
     results = []
@@ -225,6 +241,13 @@ def unobserved(facts: FactSet, start: datetime, end: datetime) -> FactSet:
         after = clip(result.uptime.spans, minute_of(end), minute_of(result.uptime.until))
         results.append(replace(result, uptime=replace(result.uptime, spans=(*before, *after))))
     return replace(facts, queries=replace(found(*results), origin=facts.queries.origin))
+
+
+def test_short_outages_do_not_hide_a_long_one() -> None:
+    facts = deployed(at(8, "03:05"), at(10, "12:00"), at(11, "12:00"))
+    for day, minutes in ((10, 4), (11, 6)):
+        facts = with_outage(facts, at(day, "12:10"), minutes)
+    assert measure("recovery_time", facts).text.replace("\xa0", " ") == "6 min (the longest took 30 min)"
 
 
 def test_a_deployment_before_a_monitoring_gap_is_not_a_good_one() -> None:

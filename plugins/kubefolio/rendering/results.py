@@ -27,6 +27,7 @@ from kubefolio.rendering.components.diagnosis import NO_DATA
 from kubefolio.rendering.components.encode import encode, fill, render_measurement
 from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import evidence_of, state_of_verdict, word_verdict
+from kubefolio.rendering.last_miss import describe_last_miss
 from kubefolio.rendering.result_days import Days, read_days
 from kubefolio.rendering.templates import environment
 from kubefolio.support.errors import PageError
@@ -60,6 +61,8 @@ class ResultRow:
     days: Days | None = None
     observed_at: datetime | None = None
     probe_share: float = 0
+    last_miss: str = ""
+    """What it showed before its data disappeared, if that was off target."""
 
 
 @frozen
@@ -123,7 +126,7 @@ class ResultTables:
         number = render_measurement(taken, encode(taken.amount) + qualifier)
         is_explained = words or taken.form == "range" or verdict.reason == NO_DATA
         link = fill('<a class="kf-fact" href="{}">{}</a>', evidence_of(verdict.claim.id, self.page), number)
-        cluster = parse_measure_name(taken.measure.id).cluster
+        past = self.pasts.get(parse_measure_name(taken.measure.id).cluster, ())
         return ResultRow(
             title=cells[0],
             notes=notes,
@@ -132,8 +135,9 @@ class ResultTables:
             state=word_verdict(verdict),
             reason="" if is_explained else tr_known(verdict.reason),
             observed_at=None if isinstance(taken.value, Missing) else taken.observed_at,
-            days=read_days(verdict, self.pasts.get(cluster, ())),
+            days=read_days(verdict, past),
             probe_share=taken.probe_share,
+            last_miss=describe_last_miss(verdict, past),
         )
 
     def _find_verdict(self, measure: str, target: str, units: Sequence[str]) -> ClaimResult:

@@ -20,6 +20,7 @@ from kubefolio.model.unlisted import UnlistedSoftware
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, DELIVERY, RELIABILITY, relative
 from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, word_verdict
+from kubefolio.rendering.last_miss import describe_last_miss
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from kubefolio.rendering.portfolio.profile import Profile, Target
 from kubefolio.rendering.portfolio.projects import FindPage, ProjectPage, Status, read_status
@@ -72,6 +73,8 @@ class Goal:
     why: str
     """Text of the link to an explanation; empty if there is none."""
     link: str
+    last_miss: str = ""
+    """What it showed before its data disappeared, if that was off target."""
 
     @property
     def number(self) -> Measurement:
@@ -97,6 +100,8 @@ def _goal(page_data: PageData, target: Target, verdict: ClaimResult, page: str, 
     taken = verdict.taken
     assert taken  # noqa: S101  # a target has a measure
     why, address = _explain(page_data, taken, expects_all=verdict.claim.expects_all)
+    pasts = {other.site.cluster: other.site.past for other in page_data.others}
+    past = pasts.get(parse_measure_name(taken.measure.id).cluster, page_data.site.past)
     explained = find(target.page) if target.page else None
     if explained and explained.title:
         why = why or explained.title
@@ -111,6 +116,7 @@ def _goal(page_data: PageData, target: Target, verdict: ClaimResult, page: str, 
         trend=trend[0] if (trend := page_data.trends.find(taken)) else "",
         why=why,
         link=relative(page, address) if why else "",
+        last_miss=describe_last_miss(verdict, past),
     )
 
 

@@ -22,6 +22,7 @@ from kubefolio.rendering.components.links import DATA, EVIDENCE, MEASURES, relat
 from kubefolio.rendering.components.sparkline import Trends
 from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import anchor, format_target, is_unavailable, list_sources, word_verdict
+from kubefolio.rendering.last_miss import describe_last_miss
 from kubefolio.rendering.pages.base import File, Page, PageData, list_as_json
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.rendering.result_days import read_days
@@ -51,6 +52,8 @@ class ClaimProof:
     """Why its value doesn't decide the verdict."""
     days: str = ""
     """On how many days a result reached its target."""
+    last_miss: str = ""
+    """What it showed before its data disappeared, if that was off target."""
 
 
 @frozen
@@ -130,6 +133,7 @@ def _prove_claim(page_data: PageData, verdict: ClaimResult, pasts: Mapping[str, 
         how=(reason or measured.how) if is_missing else measured.how,
         reason="" if is_missing else reason,
         days=days.summary if days else "",
+        last_miss=describe_last_miss(verdict, past),
     )
 
 
