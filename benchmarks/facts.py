@@ -52,7 +52,7 @@ def _read(kind: Any, every: Mapping[tuple[str, str], list[Object]], now: datetim
     if not objects and not set(kind.groups) & set(CORE):
         return Reading(Missing(f"the cluster does not serve {kind.resource}", "absent"), origin)
     wires = msgspec.json.decode(msgspec.json.encode(objects), type=list[kind.shape.wire])
-    return Reading(tuple(kind.shape.parse_all(wires)), origin)
+    return Reading(tuple(kind.keep(kind.shape.parse_all(wires))), origin)
 
 
 def _answer(query: Query, facts: FactSet) -> QueryResult:

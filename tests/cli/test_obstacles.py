@@ -19,7 +19,7 @@ WEAK_POINTS = (
     "- Let Longhorn release the volumes of a lost node (nodeDownPodDeletionPolicy:",
     "in infrastructure/longhorn)",
     "- Not managed by GitOps: Deployment",
-    "- No backup: jellyfin/",
+    "- No working backup: jellyfin/",
 )
 
 

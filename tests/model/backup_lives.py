@@ -97,6 +97,15 @@ class Life:
             status = {"kubernetesStatus": {"namespace": "shop", "pvcName": "orders-1"}}
             status |= {"lastBackupAt": _stamp(night) or "", "lastBackup": "" if night is None else f"{night:08x}"}
             yield thing(_LONGHORN, "Volume", f"longhorn/{name}", status=status)
+        for night, has_succeeded in self._list_ended():
+            is_of_old_volume = self.restored is not None and night > self.restored
+            status = {"state": "Completed", "backupCreatedAt": _stamp(night)} if has_succeeded else {"state": "Error"}
+            labels = {"backup-volume": "orders-1" if is_of_old_volume else handle}
+            place = f"longhorn/{night:08x}"
+            yield thing(_LONGHORN, "Backup", place, status=status, labels=labels, creationTimestamp=_stamp(night))
+
+    def _list_ended(self):
+        return [(night, run in ("good", "others")) for night, run in enumerate(self.runs) if run != "skipped"]
 
     def _list_cnpg(self, born):
         plugin = {"name": "barman-cloud.cloudnative-pg.io", "parameters": {"barmanObjectName": "main"}}
@@ -137,6 +146,9 @@ class Life:
         )
         spec = {"policyRef": {"name": "orders"}, "schedule": {"cron": self.cron}}
         yield thing(KOPIUR, "SnapshotSchedule", "shop/nightly", spec)
+        for night, has_succeeded in self._list_ended():
+            status = {"phase": "Succeeded" if has_succeeded else "Failed", "timing": {"endTime": _stamp(night)}}
+            yield thing(KOPIUR, "Snapshot", f"shop/run-{night}", {"policyRef": {"name": "orders"}}, status=status)
 
     def _list_k8up(self):
         s3 = {"endpoint": "https://s3.amazonaws.com", "bucket": "attic"}
@@ -145,3 +157,8 @@ class Life:
         for night in self.copies:
             spec = {"date": _stamp(night), "paths": ["/data/orders-1"], "repository": f"s3:{s3['endpoint']}/attic"}
             yield thing("k8up.io/v1", "Snapshot", f"shop/{night:08x}", spec)
+        for night, has_succeeded in self._list_ended():
+            reason = "Succeeded" if has_succeeded else "Failed"
+            status = {"conditions": [{"type": "Completed", "reason": reason, "lastTransitionTime": _stamp(night)}]}
+            owners = [{"kind": "Schedule", "name": "nightly"}]
+            yield thing("k8up.io/v1", "Backup", f"shop/run-{night}", status=status, ownerReferences=owners)

@@ -143,7 +143,9 @@ def test_the_version_matches_kubectl(world: World, stage) -> None:
 def test_every_count_matches_kubectl(kind: Any, world: World) -> None:  # any kind
     value = getattr(world.facts, kind.field).value
     served = [f"{kind.resource}.{group}".rstrip(".") for group in kind.groups]
-    if any(resource in world.listed.items for resource in served):
+    if any(resource in world.listed.items for resource in served) and kind.keep is not list:  # only its failures
+        assert len(value) <= len(world.listed.of(*served))
+    elif any(resource in world.listed.items for resource in served):
         assert len(value) == len(world.listed.of(*served))
     else:
         assert value.cause == "absent"

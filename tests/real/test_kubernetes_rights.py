@@ -112,11 +112,13 @@ def test_a_missing_permission_affects_one_resource_only(apiserver: ApiServer) ->
     assert 403 in {event["responseStatus"]["code"] for event in events_of(apiserver, "fewer")}
 
 
-def test_a_role_from_before_the_schedules_of_kopiur_and_k8up_still_builds(apiserver: ApiServer, tmp_path: Path) -> None:
+def test_a_role_without_the_newer_kinds_of_backup_tools_still_builds(apiserver: ApiServer, tmp_path: Path) -> None:
     rules = build_rules()
     for rule in rules:
         if rule["apiGroups"] in (["k8up.io"], ["kopiur.home-operations.com"]):
             rule["resources"] = [name for name in rule["resources"] if not name.endswith("schedules")]
+        if rule["apiGroups"] in (["longhorn.io"], ["kopiur.home-operations.com"]):
+            rule["resources"] = [name for name in rule["resources"] if name not in ("backups", "snapshots")]
     documents = list(yaml.safe_load_all(render_rbac(NAMESPACE).replace(f"name: {NAME}\n", "name: released\n")))
     next(each for each in documents if each["kind"] == "ClusterRole")["rules"] = rules
     apiserver.kubectl("apply", "--filename=-", stdin=yaml.safe_dump_all(documents))

@@ -14,6 +14,7 @@ from kubefolio.facts.backups import (
     ResticSchedule,
     ResticSnapshot,
     SnapshotPolicy,
+    SnapshotRun,
     SnapshotSchedule,
 )
 from kubefolio.facts.base import Reading
@@ -37,6 +38,7 @@ from kubefolio.facts.storage import (
     CephPool,
     Database,
     DatabaseBackup,
+    LonghornBackup,
     LonghornBackupTarget,
     LonghornJob,
     LonghornNode,
@@ -110,6 +112,7 @@ def _longhorn() -> dict[str, Reading[Any]]:
         "longhorn_replicas": found(*replicas),
         "longhorn_nodes": found(LonghornNode(system, U("node-1"), True, True, 900 * GIB, 500 * GIB, 100 * GIB)),
         "longhorn_settings": found(LonghornSetting(U("node-down-pod-deletion-policy"))),
+        "longhorn_failed_backups": found(LonghornBackup(system, U("backup-1"), U("pvc-gone"), False, YESTERDAY)),
         "longhorn_jobs": found(LonghornJob(system, U("nightly"), U("backup"), (U("default"),), U("0 2 * * *"))),
         "longhorn_backup_targets": found(LonghornBackupTarget(system, U("default"), True)),
     }
@@ -162,6 +165,7 @@ def _more_storage() -> dict[str, Reading[Any]]:
         "kopiur_repositories": found(BackupRepository(db, db, "cluster")),
         "kopiur_cluster_repositories": found(BackupRepository(U(""), U("default"), "outside")),
         "kopiur_schedules": found(SnapshotSchedule(db, data, U("H * * * *"), data)),
+        "kopiur_failed_snapshots": found(SnapshotRun(db, db, U("gone"), False, YESTERDAY)),
         "k8up_schedules": found(ResticSchedule(db, db, U("@daily-random"), "unknown")),
         "k8up_backups": found(ResticRun(db, db, None, False)),
         "k8up_snapshots": found(ResticSnapshot(db, db, (data,), None, "unknown")),

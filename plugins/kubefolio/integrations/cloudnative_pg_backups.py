@@ -512,8 +512,7 @@ def list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
     for claim, database in _list_claims(facts):
         newest_first = sorted(history.of(database), key=lambda attempt: attempt.at, reverse=True)
         if failures := list(takewhile(lambda attempt: attempt.destination is None, newest_first)):
-            last = BackupRun.failed(TOOL, failures[0].at, (claim.namespace, claim.name))
-            yield replace(last, failing_since=failures[-1].at)
+            yield BackupRun.failed(TOOL, failures[0].at, (claim.namespace, claim.name), since=failures[-1].at)
         archiving = database.wal_archiving
         if archiving and not archiving.works and archiving.since:
             yield replace(BackupRun.failed(TOOL, archiving.since, (claim.namespace, claim.name)), is_archiving=True)

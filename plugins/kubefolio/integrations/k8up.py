@@ -2,11 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import msgspec
 
-from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticSchedule, Store, Trait
+from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticRun, ResticSchedule, Store, Trait
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
@@ -14,11 +14,19 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.values import Body, dotted, mappings, string
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import KnownChart, Release
-from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment
+from kubefolio.integrations.shared.common import (
+    ConditionWire,
+    Kind,
+    OwnerReference,
+    find_condition,
+    moment,
+    parse_moment,
+)
 from kubefolio.integrations.shared.cron import Dialect, find_longest_wait
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import add_logins, locate_address, read_store
-from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
+from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, Manifest, Reference
+from kubefolio.integrations.shared.failed_runs import Streak, list_streaks
 from kubefolio.integrations.shared.schedules import Schedule, keep_counts
 from kubefolio.support.language import mark
 
@@ -125,6 +133,20 @@ def _has_succeeded(conditions: list[ConditionWire] | None) -> bool:
     return find_condition(conditions, "Completed").reason == "Succeeded"
 
 
+def _read_end(conditions: list[ConditionWire] | None, created_at: datetime | None) -> datetime | None:
+    """Return when a Backup ended. It never starts if one of its PreBackupPods fails."""
+    for name in ("Completed", "PreBackupPodReady"):
+        condition = find_condition(conditions, name)
+        has_failed = (condition.reason or "").endswith("Failed")
+        if has_failed or (name, condition.reason) == ("Completed", "Succeeded"):
+            return parse_moment(condition.last_transition_time) or created_at
+    return None
+
+
+def _read_schedule(owners: list[OwnerReference] | None) -> str:
+    return next((owner.name for owner in owners or () if owner.kind == "Schedule"), "")
+
+
 def _read_claims(paths: list[str] | None) -> tuple[Text, ...]:
     return tuple(Text(path.removeprefix(MOUNTS)) for path in paths or () if path.startswith(MOUNTS))
 
@@ -150,7 +172,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         crons = tuple(schedule.cron for schedule in makers)
         for name in snapshot.claims:
             yield BackupCopy(
-                by=f"K8up {makers[0].name}" if len(makers) == 1 < len(nearby) else "K8up",
+                by=_name_makers(makers, nearby),
                 last=snapshot.completed_at,
                 tool="K8up",
                 claim=(snapshot.namespace, name),
@@ -161,6 +183,45 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 crons=crons if crons or not facts.k8up_schedules.gap(snapshot.namespace) else None,
                 dialect=_DIALECT,
             )
+
+
+def _name_makers(makers: Sequence[ResticSchedule], nearby: Sequence[ResticSchedule]) -> str:
+    return f"K8up {makers[0].name}" if len(makers) == 1 < len(nearby) else "K8up"
+
+
+def _list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
+    """Yield the last Backup of each Schedule if it failed, for each claim that has no newer snapshot."""
+    for streak in list_streaks(seen(facts.k8up_backups)):
+        namespace = streak.last.namespace
+        for claim, by in _find_unsaved_claims(facts, streak).items():
+            yield BackupRun.failed("K8up", streak.until, (namespace, claim), since=streak.since, by=by)
+
+
+def _find_unsaved_claims(facts: FactSet, streak: Streak[ResticRun]) -> dict[str, str]:
+    """Return the claims that a failed Backup should have saved, each with the `by` of its last copy.
+
+    A Backup doesn't name its claims, so they're those that its Schedule has saved before, or else all.
+    """
+    run = streak.last
+    nearby = [each for each in _list_backup_schedules(facts) if each.namespace == run.namespace]
+    schedule = next((each for each in nearby if each.name == run.schedule), None)
+    successes = (
+        each.ended_at for each in seen(facts.k8up_backups) if each.namespace == run.namespace and each.succeeded
+    )
+    if schedule is None and any(time and time > streak.until for time in successes):  # nothing would repeat it
+        return {}
+    copies: list[tuple[datetime, str, str]] = []
+    for snapshot in seen(facts.k8up_snapshots):
+        if snapshot.namespace != run.namespace or snapshot.completed_at is None:
+            continue
+        makers = _select_makers(nearby, snapshot.destination)
+        if schedule is None or schedule in makers:
+            copies += [(snapshot.completed_at, claim, _name_makers(makers, nearby)) for claim in snapshot.claims]
+    if not copies:
+        claims = (claim for claim in seen(facts.volume_claims) if claim.namespace == run.namespace)
+        return {claim.name: f"K8up {run.schedule}" for claim in claims}
+    newest = {claim: (time, by) for time, claim, by in sorted(copies)}
+    return {claim: by for claim, (time, by) in newest.items() if time < streak.until}
 
 
 def _list_backup_schedules(facts: FactSet) -> list[ResticSchedule]:
@@ -264,7 +325,7 @@ def list_traits(manifest: Manifest) -> Iterator[Trait]:
 
 INTEGRATION = Integration(
     name="K8up",
-    understood="The snapshots of each volume, their schedules and their repository, but not failed runs or restores.",
+    understood="The snapshots of each volume, failed runs, schedules and repositories, but not restores.",
     kinds=(
         Kind(
             "k8up_snapshots",
@@ -274,7 +335,13 @@ INTEGRATION = Integration(
             destination=convert(_locate_repository, "spec.repository"),
             store=convert(read_store, "spec.repository"),
         ),
-        Kind("k8up_backups", "k8up.io/v1 Backup", succeeded=convert(_has_succeeded, "status.conditions")),
+        Kind(
+            "k8up_backups",
+            "k8up.io/v1 Backup",
+            succeeded=convert(_has_succeeded, "status.conditions"),
+            ended_at=convert(_read_end, "status.conditions", "metadata.creationTimestamp"),
+            schedule=convert(_read_schedule, "metadata.ownerReferences"),
+        ),
         Kind(
             "k8up_schedules",
             "k8up.io/v1 Schedule",
@@ -292,6 +359,7 @@ INTEGRATION = Integration(
     list_stores=_list_stores,
     list_backup_schedules=_refer_to_schedules,
     list_backups=list_backups,
+    list_backup_runs=_list_backup_runs,
     declare_backups=declare_backups,
     list_traits=list_traits,
     charts=(KnownChart(name="k8up", list_backup_stores=_list_chart_backend),),

@@ -2,27 +2,29 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
-from kubefolio.facts.backups import DeclaredBackup, Destination, SnapshotPolicy, SnapshotSchedule, Store
+from kubefolio.facts.backups import DeclaredBackup, Destination, SnapshotPolicy, SnapshotRun, SnapshotSchedule, Store
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.selector import Selector
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.common import LABELS, Kind, SelectorWire, moment, selector
+from kubefolio.integrations.shared.common import LABELS, Kind, SelectorWire, moment, parse_moment, selector
 from kubefolio.integrations.shared.cron import Dialect, parse_go_duration
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 from kubefolio.integrations.shared.destinations import add_logins, agree_on, locate_address, read_store
-from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, Reference
+from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, BackupRun, ClaimKey, Manifest, Reference
+from kubefolio.integrations.shared.failed_runs import keep_streaks, list_streaks
 from kubefolio.integrations.shared.schedules import Schedule, are_all_paused, keep_counts, select_crons
 from kubefolio.support.language import mark
 
 GROUP = "kopiur.home-operations.com"
 UNRESOLVED = Missing("kopiur doesn't say which volumes its selector found", "not-reported")
+_SUCCESSES = ("Succeeded", "Unchanged")
 _DIALECT = Dialect(has_zone_prefix=False, has_intervals=False, has_chosen_fields=True, has_relative_days=True)
 """kopiur replaces each `H`, and gives the five fields to the library croner."""
 
@@ -41,8 +43,14 @@ class SourceWire(Wire):
 def _read_claims(
     namespace: str | None, sources: list[SourceWire] | None, resolved: list[str]
 ) -> tuple[tuple[Text, Text], ...]:
+    """Return the claims that a policy saves: those that its selectors found, or else only its first source.
+
+    Its status lists every source, also those that no run saves.
+    """
+    named = [f"{namespace}/{source.pvc.name}" if source.pvc else "" for source in sources or ()]
+    saved = [each for each in resolved if each not in named] if _has_selector(sources) else named[:1]
     claims = []
-    for reference in resolved or [source.pvc.name for source in sources or () if source.pvc]:
+    for reference in filter(None, saved):
         claim_namespace, _, name = reference.rpartition("/")
         claims.append((Text(claim_namespace or namespace or ""), Text(name)))
     return tuple(claims)
@@ -159,7 +167,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     repositories = seen(facts.kopiur_repositories, facts.kopiur_cluster_repositories)
     destinations = {(repository.namespace, repository.name): repository.destination for repository in repositories}
     stores = _index_stores(facts)
-    counts = Counter(claim for policy in seen(facts.kopiur_policies) for claim in policy.claims)
+    counts = _count_policies(facts)
     schedules = defaultdict[SnapshotPolicy, list[SnapshotSchedule]](list)
     for schedule, policies in _match_schedules(facts):
         for policy in policies:
@@ -173,7 +181,7 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
         jitter_s = max((each.jitter_s for each in schedules[policy]), default=0)
         for claim in policy.claims:
             yield BackupCopy(
-                by=f"kopiur {policy.name}" if counts[claim] > 1 else "kopiur",
+                by=_name_policy(policy, counts[claim]),
                 last=policy.completed_at,
                 tool="kopiur",
                 claim=claim,
@@ -185,6 +193,43 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
                 jitter=timedelta(seconds=jitter_s),
                 is_paused=policy.suspended or are_all_paused(each.suspended for each in schedules[policy]),
             )
+
+
+def _count_policies(facts: FactSet) -> Counter[ClaimKey]:
+    return Counter(claim for policy in seen(facts.kopiur_policies) for claim in policy.claims)
+
+
+def _name_policy(policy: SnapshotPolicy, policies_of_claim: int) -> str:
+    return f"kopiur {policy.name}" if policies_of_claim > 1 else "kopiur"
+
+
+def _list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
+    """Yield the last Snapshot of each policy, claim and repository, if it failed."""
+    policies = {(policy.namespace, policy.name): policy for policy in seen(facts.kopiur_policies)}
+    counts = _count_policies(facts)
+    for streak in list_streaks(seen(facts.kopiur_failed_snapshots)):
+        run = streak.last
+        policy = policies.get((run.policy_namespace or run.namespace, run.policy))
+        if policy is None or _is_outdated(run, streak.until, policy):
+            continue
+        for claim in [(run.claim_namespace, run.claim)] if run.claim else policy.claims:
+            by = _name_policy(policy, counts[claim])
+            yield BackupRun.failed("kopiur", streak.until, claim, since=streak.since, by=by)
+
+
+def _is_outdated(run: SnapshotRun, ended_at: datetime, policy: SnapshotPolicy) -> bool:
+    """Return whether a policy has succeeded since a failed run, other than for another claim or repository."""
+    has_other_claims = run.claim and policy.has_selector
+    repositories = [name for _, name in policy.repositories]
+    has_other_repositories = len(repositories) > 1 and run.repository in repositories
+    if has_other_claims or has_other_repositories:
+        return False
+    return bool(policy.completed_at and policy.completed_at > ended_at)
+
+
+def _read_end(phase: str | None, ended_at: str | None, created_at: datetime | None) -> datetime | None:
+    """Return when a run ended. One that fails before its mover starts has no timing."""
+    return (parse_moment(ended_at) or created_at) if phase in (*_SUCCESSES, "Failed") else None
 
 
 def _list_schedules(facts: FactSet) -> Iterator[Schedule]:
@@ -238,16 +283,22 @@ def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:
 
 
 def declare_backups(manifest: Manifest) -> Iterator[DeclaredBackup]:
-    """Yield a SnapshotPolicy, unless it's suspended."""
-    if manifest.is_a(GROUP, "SnapshotPolicy") and manifest.get("suspend") is not True:
-        names = [source.text("pvc.name") for source in manifest.parts("sources")]
-        claims = tuple(names) if all(names) else ()
-        yield DeclaredBackup("kopiur", manifest.kind, manifest.name, claims=claims)
+    """Yield a SnapshotPolicy, unless it's suspended. Without a selector, it only saves its first source."""
+    if not manifest.is_a(GROUP, "SnapshotPolicy") or manifest.get("suspend") is True:
+        return
+    sources = manifest.parts("sources")
+    backup = DeclaredBackup("kopiur", manifest.kind, manifest.name)
+    if not sources or any(source.get("pvcSelector") is not None for source in sources):
+        yield backup
+    elif claim := sources[0].text("pvc.name"):
+        yield replace(backup, claims=(claim,))
+    else:  # an NFS share, or the output of a command
+        yield replace(backup, is_limited=True)
 
 
 INTEGRATION = Integration(
     name="kopiur",
-    understood="The last snapshot of each policy, its schedules and its repository, but not failed runs or restores.",
+    understood="The last snapshot of each policy, its failed runs, schedules and repository, but not restores.",
     kinds=(
         Kind(
             "kopiur_policies",
@@ -274,14 +325,34 @@ INTEGRATION = Integration(
             suspended="spec.schedule.suspend",
             time_zone=convert(_read_zone, "spec.schedule.timezone", "status.nextSchedule.timezone"),
         ),
+        Kind(
+            "kopiur_failed_snapshots",
+            f"{GROUP}/v1alpha1 Snapshot",
+            keep_streaks,
+            policy="spec.policyRef.name",
+            policy_namespace="spec.policyRef.namespace",
+            claim_namespace="spec.source.target.pvc.namespace",
+            claim="spec.source.target.pvc.name",
+            repository="spec.repository.name",
+            succeeded=convert(lambda phase: phase in _SUCCESSES, "status.phase", types=[str]),
+            ended_at=convert(_read_end, "status.phase", "status.timing.endTime", "metadata.creationTimestamp"),
+        ),
     ),
     backup_fields={"kopiur_policies": mark("kopiur's snapshot policies")},
     destination_fields=("kopiur_repositories", "kopiur_cluster_repositories"),
-    audit_fields=("kopiur_policies", "kopiur_schedules", "kopiur_repositories", "kopiur_cluster_repositories"),
+    failure_fields=("kopiur_failed_snapshots",),
+    audit_fields=(
+        "kopiur_policies",
+        "kopiur_schedules",
+        "kopiur_repositories",
+        "kopiur_cluster_repositories",
+        "kopiur_failed_snapshots",
+    ),
     schedule_fields=("kopiur_schedules",),
     list_schedules=_list_schedules,
     list_stores=_list_stores,
     list_backups=list_backups,
+    list_backup_runs=_list_backup_runs,
     list_backup_schedules=list_backup_schedules,
     declare_backups=declare_backups,
 )

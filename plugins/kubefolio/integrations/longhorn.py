@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from datetime import datetime
 
 import msgspec
 from yaml import YAMLError
@@ -34,6 +35,7 @@ from kubefolio.integrations.shared.common import (
     find_condition,
     length,
     moment,
+    parse_moment,
 )
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, convert
 from kubefolio.integrations.shared.destinations import (
@@ -43,7 +45,16 @@ from kubefolio.integrations.shared.destinations import (
     mask_credentials,
     read_store,
 )
-from kubefolio.integrations.shared.evidence import BackupCopy, BackupDoubt, Manifest, NodeDisks, Redundancy, Reference
+from kubefolio.integrations.shared.evidence import (
+    BackupCopy,
+    BackupDoubt,
+    BackupRun,
+    Manifest,
+    NodeDisks,
+    Redundancy,
+    Reference,
+)
+from kubefolio.integrations.shared.failed_runs import keep_streaks, list_streaks
 from kubefolio.integrations.shared.schedules import Schedule, keep_for
 from kubefolio.support import bounded_yaml
 from kubefolio.support.language import mark
@@ -151,6 +162,31 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
             yield copy
         else:
             yield BackupDoubt(why_unread or UNAVAILABLE, claim.namespace, claim.name, copy)
+
+
+def _list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
+    """Yield the last Backup of each claim, if it failed. The Job of a RecurringJob succeeds all the same."""
+    streaks = {streak.last.volume: streak for streak in list_streaks(seen(facts.longhorn_failed_backups))}
+    volumes = index_volumes(facts)
+    for claim in seen(facts.volume_claims) if streaks else ():
+        volume = volumes.get(claim.volume)
+        if volume is None or volume.name not in streaks:
+            continue
+        streak = streaks[volume.name]
+        is_saved_since = volume.last_backup_at and volume.last_backup_at > streak.until
+        if not is_saved_since:  # earlier failures are deleted after a day, so it isn't known since when it fails
+            yield BackupRun.failed("Longhorn", streak.until, (claim.namespace, claim.name))
+
+
+def _read_volume_name(labels: dict[str, str] | None, name: str | None) -> str:
+    """Return the volume of a Backup. Its status only has that once it has completed."""
+    return (labels or {}).get("backup-volume") or name or ""
+
+
+def _read_end(state: str | None, saved_at: str | None, created_at: datetime | None) -> datetime | None:
+    """Return when a Backup ended. One that was found in the backup target is older than its object."""
+    has_ended = state in ("Completed", "Error", "Unknown")  # Longhorn never resumes the last of them
+    return (parse_moment(saved_at) or created_at) if has_ended else None
 
 
 def _list_crons(facts: FactSet, jobs: Sequence[LonghornJob], volume: LonghornVolume) -> tuple[str, ...] | None:
@@ -344,7 +380,7 @@ def _list_class_parameters(release: Release) -> Iterator[tuple[str, Body]]:
 
 INTEGRATION = Integration(
     name="Longhorn",
-    understood="Volumes, replicas, disks and backups. A backup only counts while its target is available.",
+    understood="Volumes, replicas, disks, backups and failed runs. A backup only counts while its target is available.",
     kinds=(
         SETTINGS,
         Kind(
@@ -404,6 +440,14 @@ INTEGRATION = Integration(
             destination=convert(_locate_target, "spec.backupTargetURL"),
             store=convert(_read_store, "spec.backupTargetURL", "spec.credentialSecret"),
         ),
+        Kind(
+            "longhorn_failed_backups",
+            f"{LONGHORN} Backup",
+            keep_streaks,
+            volume=convert(_read_volume_name, LABELS, "status.volumeName"),
+            succeeded=convert(lambda state: state == "Completed", "status.state", types=[str]),
+            ended_at=convert(_read_end, "status.state", "status.backupCreatedAt", "metadata.creationTimestamp"),
+        ),
     ),
     schedule_fields=("longhorn_jobs",),
     list_schedules=_list_schedules,
@@ -412,10 +456,12 @@ INTEGRATION = Integration(
         "longhorn_jobs": mark("Longhorn's recurring jobs"),
         "longhorn_backup_targets": mark("Longhorn's backup targets"),
     },
-    audit_fields=("longhorn_jobs", "longhorn_backup_targets"),
+    failure_fields=("longhorn_failed_backups",),
+    audit_fields=("longhorn_jobs", "longhorn_backup_targets", "longhorn_failed_backups"),
     list_stores=_list_stores,
     declare_stores=_declare_target,
     list_backups=list_backups,
+    list_backup_runs=_list_backup_runs,
     list_backup_schedules=_list_backup_jobs,
     declare_backups=declare_backups,
     list_disks=_list_disks,

@@ -3,7 +3,6 @@
 import re
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import datetime
 
 from kubefolio.facts.backups import DeclaredBackup, Store
@@ -11,6 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.details import Retention
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
+from kubefolio.facts.storage import ReplicationSource
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, moment, parse_moment
 from kubefolio.integrations.shared.decode import Text, convert
@@ -28,16 +28,22 @@ _KEYS = ("spec.rsync.sshKeys", "spec.rsyncTLS.keySecret")
 _EMPTY = Missing("VolSync found the volume empty, and saved nothing in its last run", "not-reported")
 
 
-def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
-    """Yield the last successful copy of each ReplicationSource."""
+def _name_sources(facts: FactSet) -> Iterator[tuple[ReplicationSource, str]]:
+    """Yield each ReplicationSource with its `BackupCopy.by`."""
     counts = Counter((source.namespace, source.claim) for source in seen(facts.replication_sources))
     for source in seen(facts.replication_sources):
+        yield source, f"VolSync {source.name}" if counts[source.namespace, source.claim] > 1 else "VolSync"
+
+
+def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
+    """Yield the last successful copy of each ReplicationSource."""
+    for source, by in _name_sources(facts):
         unscheduled = () if source.is_manual or source.is_continuous else None
         if source.found_empty is True:
             yield BackupDoubt(_EMPTY, source.namespace, source.claim)
         elif source.completed_at:
             yield BackupCopy(
-                by=f"VolSync {source.name}" if counts[source.namespace, source.claim] > 1 else "VolSync",
+                by=by,
                 last=source.completed_at,
                 tool="VolSync",
                 claim=(source.namespace, source.claim),
@@ -51,10 +57,10 @@ def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
 
 def list_backup_runs(facts: FactSet) -> Iterator[BackupRun]:
     """Yield the last run of each ReplicationSource, if it failed."""
-    for source in seen(facts.replication_sources):
-        if source.failed_at:
-            run = BackupRun.failed("VolSync", source.failed_at, (source.namespace, source.claim))
-            yield replace(run, failing_since=source.failed_at)  # it retries, and keeps the time of the first try
+    for source, by in _name_sources(facts):
+        if source.failed_at:  # it retries, and keeps the time of the first try
+            claim = (source.namespace, source.claim)
+            yield BackupRun.failed("VolSync", source.failed_at, claim, since=source.failed_at, by=by)
 
 
 def list_backup_schedules(facts: FactSet) -> Iterator[Reference]:

@@ -58,17 +58,18 @@ MEASURES = (
     Measure(
         "storage.backed_up",
         "Volumes backed up",
-        "Volumes with a completed backup, however old. A snapshot on the volume's own disks doesn't count.",
-        partial(_count, Backups.judge),
+        "Volumes with a backup that isn't late, failing or unreachable. A snapshot on the volume's own disks doesn't "
+        "count.",
+        partial(_count, Backups.judge_working),
         adds_up=True,
-        find_ceiling=partial(_find_ceiling, Backups.judge),
+        find_ceiling=partial(_find_ceiling, Backups.judge_working),
     ),
     Measure(
         "storage.off_cluster",
         "Volumes backed up off-cluster",
-        "Volumes with a completed backup that's known to be kept outside the cluster.",
-        partial(_count, Backups.judge_off_cluster),
+        "Volumes with a working backup that's known to be kept outside the cluster.",
+        partial(_count, Backups.judge_working_off_cluster),
         adds_up=True,
-        find_ceiling=partial(_find_ceiling, Backups.judge_off_cluster),
+        find_ceiling=partial(_find_ceiling, Backups.judge_working_off_cluster),
     ),
 )

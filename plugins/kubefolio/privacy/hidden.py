@@ -23,7 +23,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Series
 from kubefolio.facts.reference import Row
 from kubefolio.facts.repository import DeclaredDocument
-from kubefolio.facts.storage import LonghornReplica, LonghornVolume, StorageClass, Volume, VolumeClaim
+from kubefolio.facts.storage import LonghornBackup, LonghornReplica, LonghornVolume, StorageClass, Volume, VolumeClaim
 from kubefolio.facts.workloads import Owner
 from kubefolio.model.applications import Application, list_apart, list_units
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL
@@ -157,7 +157,7 @@ class HiddenApplications:
             return fact.name in self._classes
         if isinstance(fact, Volume):
             return fact.name in self._volumes or fact.storage_class in self._classes
-        if isinstance(fact, LonghornReplica):
+        if isinstance(fact, LonghornReplica | LonghornBackup):
             return fact.volume in self._volumes
         return isinstance(fact, LonghornVolume) and fact.name in self._volumes
 

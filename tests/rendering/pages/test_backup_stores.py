@@ -185,7 +185,7 @@ def test_only_a_private_row_has_the_access_mode():
     assert "ReadWriteOnce" not in str(public(facts, gaps="publish", **OPEN).reference)
 
 
-@pytest.mark.parametrize("tool", ["Velero", "CloudNativePG"])
+@pytest.mark.parametrize("tool", ["Velero", "CloudNativePG", "kopiur", "K8up"])
 def test_a_row_says_since_when_the_runs_fail(tool):
     facts = read_objects(Life(tool, ["failed", "this", "failed", "good", "failed"]).list_objects())
     assert f"its runs have failed since {find_night(2):%-d %b}" in str(read_rows(facts, "volumes"))

@@ -63,7 +63,7 @@ def judge(life):
     is_verified = f"Volumes are backed up {life.tool} Verified" in texts["checks"]
     if life.newest is None or life.newest > 3 or life.is_unreachable:
         assert warned
-    if life.runs[0] in ("failed", "this") and life.tool in ("Velero", "CloudNativePG", "VolSync"):  # they report runs
+    if life.runs[0] in ("failed", "this"):
         assert warned
     if life.newest == 0 and not life.is_unreachable:
         assert is_verified

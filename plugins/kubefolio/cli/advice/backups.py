@@ -1,4 +1,4 @@
-"""Help the owner to state backups that no object shows: `doctor` prints the line."""
+"""What `doctor` says about backups: the kinds to add, and the line that states those that no object shows."""
 
 import json
 from collections import Counter
@@ -9,13 +9,19 @@ from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.cli.terminal.output import count, shorten
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.stated_backups import list_unmatched
 from kubefolio.model.verdict import NotKnown
 
 MAX_NAMED = 8
+_REMEDIES = {
+    "forbidden": "Let the role list {kind}: apply kubefolio doctor --rbac again, or upgrade the chart",
+    "not-dumped": "Add {kind} to your kubectl get command",
+}
 
 
 def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterator[ResultLine]:
@@ -26,6 +32,7 @@ def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterato
         hint = "Write NAMESPACE or NAMESPACE/CLAIM, as in kubectl get pvc -A"
         yield ResultLine("warning", f"no volume matches {shorten(unmatched, MAX_NAMED)}.\n{hint}", area)
 
+    yield from _examine_failed_runs(facts, area)
     backups = find_backups(facts)
     claims = [claim for claim in seen(facts.volume_claims) if claim.holds_own_data]
     unsettled: dict[VolumeClaim, str] = {}
@@ -44,6 +51,18 @@ def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterato
     reason, _ = Counter(unsettled.values()).most_common(1)[0]
     advice = f"Keep what's true, and put this line {place_line(line)}"
     yield ResultLine("warning", f"not known for {count(len(unsettled), 'volume')}: {reason}.\n{advice}", area)
+
+
+def _examine_failed_runs(facts: FactSet, area: str) -> Iterator[ResultLine]:
+    """Yield what to add to the role or the dump, for each tool in use whose failed runs weren't read."""
+    for tool in INTEGRATIONS:
+        for kind in (kind for kind in tool.kinds if kind.field in tool.failure_fields):
+            gap = find_gap(getattr(facts, kind.field))
+            is_in_use = any(tool.list_backup_schedules(facts)) or any(tool.list_backups(facts))
+            if gap and gap.cause in _REMEDIES and is_in_use:
+                remedy = _REMEDIES[gap.cause].format(kind=f"{kind.resource}.{kind.groups[0]}")
+                text = f"a failed run of {tool.name} only shows once the backup is late.\n{remedy}"
+                yield ResultLine("warning", text, area)
 
 
 def _name_claims(chosen: Collection[VolumeClaim], claims: Sequence[VolumeClaim]) -> list[str]:

@@ -73,8 +73,8 @@ _WEAK_POINTS: dict[str, _ListObstacles] = {
     "gitops.share": _list_unmanaged,
     "gitops.owned": _list_unmanaged,
     "gitops.unmanaged": _list_unmanaged,
-    "storage.backed_up": partial(_list_volumes, Backups.judge, "No backup"),
-    "storage.off_cluster": partial(_list_volumes, Backups.judge_off_cluster, "No off-cluster backup"),
+    "storage.backed_up": partial(_list_volumes, Backups.judge_working, "No working backup"),
+    "storage.off_cluster": partial(_list_volumes, Backups.judge_working_off_cluster, "No working off-cluster backup"),
 }
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import datetime
 from decimal import Decimal
 from functools import cached_property
@@ -158,16 +158,20 @@ def is_custom_group(group: str) -> bool:
 class Kind:
     """A kind: where to list it, and the path of each field of its fact."""
 
-    def __init__(self, field: str, names: str, /, **sources: str | Conversion) -> None:
+    def __init__(
+        self, field: str, names: str, keep: Callable[[list[Any]], list[Any]] = list, /, **sources: str | Conversion
+    ) -> None:
         """Take the field of the FactSet, API versions and kind, and a path or function for each field of the fact.
 
         Of several versions, as in `policy/v1 policy/v1beta1 PodDisruptionBudget`, the first one counts that's served.
+        `keep` chooses among all facts of the kind, if a snapshot only needs a few of them.
         """
         *versions, kind = names.split()
         self.field = field
         self.name = kind
         self.versions = tuple(versions)
         self.resource = plural(kind)
+        self.keep = keep
         self._names = names
         self._sources = {"kind": constant(kind), **sources}
 
@@ -187,7 +191,7 @@ class Kind:
         """Return the kind with another annotation or label for teams."""
         has_team = "team" in self.fact.__struct_fields__
         sources = {**self._sources, "team": team_by(key)} if has_team else self._sources
-        return Kind(self.field, self._names, **sources)
+        return Kind(self.field, self._names, self.keep, **sources)
 
     @property
     def groups(self) -> tuple[str, ...]:

@@ -40,7 +40,7 @@ class Reference:
 class BackupCopy:
     """A completed backup of one volume; a schedule alone doesn't count.
 
-    One copy is enough for the verdict "backed up", however old it is. If you aren't sure that the data was saved, yield
+    Yield it however old it is: the model decides whether it's late. If you aren't sure that the data was saved, yield
     a `BackupDoubt` instead.
     """
 
@@ -151,6 +151,8 @@ class BackupRun:
 
     Give a series' copies the same `by` if you can, and never that of another series. For a volume without such a copy,
     only the newest run that `covers` its namespace counts, of whichever series, unless it's among the `failed_claims`.
+
+    With a `claim`, it's the `by` of the copy that the run should have replaced; empty for all copies of the tool.
     """
     failed_claims: frozenset[ClaimKey] = frozenset()
     """The claims that it tried to save, and couldn't."""
@@ -163,9 +165,10 @@ class BackupRun:
     """
 
     @classmethod
-    def failed(cls, tool: str, time: datetime, claim: ClaimKey) -> Self:
+    def failed(cls, tool: str, time: datetime, claim: ClaimKey, *, since: datetime | None = None, by: str = "") -> Self:
         """Return the last run for one claim, which failed."""
-        return cls(tool, time, is_complete=False, is_partial=False, errors=0, covers=lambda _: False, claim=claim)
+        run = cls(tool, time, is_complete=False, is_partial=False, errors=0, covers=lambda _: False)
+        return replace(run, claim=claim, failing_since=since, by=by)
 
 
 @frozen

@@ -4,6 +4,9 @@ A partly failed run counts for the volumes that it saved, with a warning unless 
 backup is late once its schedule must have come round three times, or after three days if the volume has no schedule.
 A paused schedule counts unless another one runs. If a schedule is unread or can't be parsed, lateness isn't known.
 
+`judge` says whether a volume has a backup to restore from, however old. Measures use `judge_working`, which leaves out
+each copy that's late or unreachable, or whose schedule is rejected or has failed since.
+
 Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
 - The backup only names the PVC and is older than it. The PVC may have been restored from it, or may hold new data.
@@ -17,6 +20,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import NamedTuple
 
 from kubefolio.facts.backups import Store
 from kubefolio.facts.base import Missing
@@ -53,6 +57,7 @@ __all__ = [
 
 NO_DESTINATION = Missing("no object that was read shows whether the backup leaves the cluster", "undecidable")
 _OLDER = Missing("its last backup is older than the volume", "undecidable")
+_MAY_BE_LATE = Missing("its last backup is old, and its schedule isn't known", "undecidable")
 _UNSCHEDULED = "@daily"
 """What a volume is held to without any schedule, so that deleting one silences no warning. Archived WAL counts."""
 
@@ -105,6 +110,14 @@ class BackupAnswer:
         return bool(self.failure or self.overdue or self.unreachable or self.rejected or self.stalled)
 
 
+class _Findings(NamedTuple):
+    """What a verdict on one volume rests on."""
+
+    copies: Sequence[BackupCopy]
+    doubts: Sequence[BackupDoubt]
+    """Why it may have a backup that wasn't seen, such as a kind of backup that couldn't be read."""
+
+
 class Backups:
     """The backups, schedules, failures and restores that all backup tools report, indexed by PVC."""
 
@@ -113,15 +126,17 @@ class Backups:
         self.restores: list[Restores] = []
         self.unread: dict[str, Missing] = {}
         """Why each kind of backup object couldn't be read, by the name that pages show for that kind."""
+        self.unread_failures: dict[str, Missing] = {}
+        """Why the failed runs of a tool couldn't be read, by its name."""
         self._runs: list[BackupRun] = []
         self._starts: list[LastStart] = []
         self._copies: dict[ClaimKey, list[BackupCopy]] = defaultdict(list)
-        self._doubts: dict[ClaimKey, Missing] = {}
         self._doubted: dict[ClaimKey, list[BackupDoubt]] = defaultdict(list)
         self._answers: dict[ClaimKey, BackupAnswer] = {}
+        self._working: dict[ClaimKey, _Findings] = {}
         self._now = facts.volume_claims.origin.observed_at
-        self._failures: dict[ClaimKey, BackupRun] = {}
-        self._archiving_failures: dict[ClaimKey, datetime] = {}
+        self._failures: dict[ClaimKey, list[BackupRun]] = defaultdict(list)
+        self._archiving_failures: dict[ClaimKey, BackupRun] = {}
         self._created_at: dict[ClaimKey, datetime | None] = {
             (claim.namespace, claim.name): claim.created_at for claim in seen(facts.volume_claims)
         }
@@ -129,6 +144,8 @@ class Backups:
         for integration in INTEGRATIONS:
             if reason := find_gap(*pick(facts, integration.destination_fields)):
                 self._unread_destinations[integration.name] = reason
+            if reason := find_gap(*pick(facts, integration.failure_fields)):
+                self.unread_failures[integration.name] = reason
             self.schedules.extend(integration.list_backup_schedules(facts))
             self.restores.extend(integration.list_restores(facts))
             self._starts.extend(integration.list_last_starts(facts))
@@ -144,9 +161,9 @@ class Backups:
             if run.claim is None:
                 self._runs.append(run)
             elif run.is_archiving:
-                self._archiving_failures[run.claim] = run.ended_at
+                self._archiving_failures[run.claim] = run
             else:
-                self._failures[run.claim] = run
+                self._failures[run.claim].append(run)
 
     def _add_copies(self, copies: Iterable[BackupCopy | BackupDoubt]) -> None:
         for copy in copies:
@@ -160,7 +177,6 @@ class Backups:
                 self._copies[copy.claim].append(copy)
 
     def _add_doubt(self, doubt: BackupDoubt) -> None:
-        self._doubts.setdefault((doubt.namespace, doubt.claim), doubt.reason)
         self._doubted[doubt.namespace, doubt.claim].append(doubt)
 
     def copies_of(self, claim: VolumeClaim) -> tuple[BackupCopy, ...]:
@@ -178,7 +194,8 @@ class Backups:
             known.sort(key=lambda copy: copy.last, reverse=True)
             copies = [copy for copy in known if not _is_superseded(copy, certain)]
             doubt = next((each.reason for each in doubts if each.copy is None or each.copy in copies), None)
-            failure = self._failures.get(key) or self._find_failed_run(claim, copies)
+            failure = max(self._failures.get(key, ()), key=lambda run: run.ended_at, default=None)
+            failure = failure or self._find_failed_run(claim, copies, self._list_last_runs(claim, copies))
             untimed = next((copy for copy in copies if not _has_known_schedule(copy)), None)
             self._answers[key] = BackupAnswer(
                 copies=tuple(copies),
@@ -197,12 +214,13 @@ class Backups:
             return max(starts, key=lambda start: start.at, default=None)
         return None
 
-    def _find_failed_run(self, claim: VolumeClaim, copies: Sequence[BackupCopy]) -> BackupRun | None:
-        """Return the last run of a backup schedule for a PVC's namespace, if its failure may concern the volume.
+    def _find_failed_run(
+        self, claim: VolumeClaim, copies: Sequence[BackupCopy], last_runs: Sequence[BackupRun]
+    ) -> BackupRun | None:
+        """Return the first of `last_runs` whose failure may concern a volume.
 
         `copies` are the volume's backups, the newest first.
         """
-        last_runs = self._list_last_runs(claim, copies)
         for run in last_runs:
             if run.is_complete:
                 continue
@@ -259,15 +277,58 @@ class Backups:
     def _is_old(self, copy: BackupCopy) -> bool:
         return has_missed_runs(_UNSCHEDULED, copy.replays_until or copy.last, self._now)
 
+    def _has_stopped(self, claim: VolumeClaim, copy: BackupCopy) -> bool:
+        """Return whether the backup that made a copy is known to work no longer."""
+        if copy.is_unreachable or copy.is_rejected or self._find_overdue([copy]):
+            return True
+        archiving = self._archiving_failures.get(copy.claim)
+        for run in filter(None, (archiving, *self._failures.get(copy.claim, ()))):
+            if run.tool == copy.tool and run.by in ("", copy.by):
+                return True
+        of_tool = [run for run in self._list_last_runs(claim, [copy]) if run.tool == copy.tool]
+        of_schedule = [run for run in of_tool if run.by == copy.by]
+        failure = self._find_failed_run(claim, [copy], of_schedule or of_tool)
+        return bool(failure and failure.ended_at > copy.last)
+
+    def _select_working(self, claim: VolumeClaim) -> _Findings:
+        """Return what's known of a PVC's backups, without those that have stopped."""
+        key = (claim.namespace, claim.name)
+        if key not in self._working:
+            known = self._select_all(claim)
+            copies = []
+            doubts = [each for each in known.doubts if not (each.copy and self._has_stopped(claim, each.copy))]
+            for copy in known.copies:
+                if self._has_stopped(claim, copy):
+                    continue
+                if not _has_known_schedule(copy) and self._is_old(copy):
+                    doubts.append(BackupDoubt(_MAY_BE_LATE))
+                else:
+                    copies.append(copy)
+            self._working[key] = _Findings(copies, doubts)
+        return self._working[key]
+
+    def _select_all(self, claim: VolumeClaim) -> _Findings:
+        doubts = [BackupDoubt(reason) for reason in self.unread.values()]
+        for scope in ((claim.namespace, claim.name), (claim.namespace, ""), ("", "")):
+            doubts += self._doubted.get(scope, ())
+        return _Findings(self.copies_of(claim), doubts)
+
     def judge(self, claim: VolumeClaim) -> Verdict[bool]:
         """Return whether a PVC is backed up. Snapshots on the volume's disks don't count, but are cited for a "no"."""
-        if copies := self.copies_of(claim):
-            return Shown(True, _gather_evidence(copies))
+        return self._judge(claim, self._select_all(claim))
+
+    def judge_working(self, claim: VolumeClaim) -> Verdict[bool]:
+        """Return whether a PVC has a backup that still works."""
+        return self._judge(claim, self._select_working(claim))
+
+    def _judge(self, claim: VolumeClaim, findings: _Findings) -> Verdict[bool]:
+        if findings.copies:
+            return Shown(True, _gather_evidence(findings.copies))
         setting = _write_setting("backed_up", claim)
         if claim.stated_backup:
             return Stated(True, setting)
-        if doubt := self._find_doubt(claim):
-            return NotKnown(doubt, setting)
+        if findings.doubts:
+            return NotKnown(findings.doubts[0].reason, setting)
         return Shown(False, _gather_evidence(self._copies.get((claim.namespace, claim.name), [])))
 
     def judge_off_cluster(self, claim: VolumeClaim) -> Verdict[bool]:
@@ -275,7 +336,14 @@ class Backups:
 
         The owner's `backups` option is only used if no backup is seen to be stored outside.
         """
-        copies = self.copies_of(claim)
+        return self._judge_off_cluster(claim, self._select_all(claim))
+
+    def judge_working_off_cluster(self, claim: VolumeClaim) -> Verdict[bool]:
+        """Return whether a PVC has a backup outside the cluster that still works."""
+        return self._judge_off_cluster(claim, self._select_working(claim))
+
+    def _judge_off_cluster(self, claim: VolumeClaim, findings: _Findings) -> Verdict[bool]:
+        copies = findings.copies
         if outside := [copy for copy in copies if copy.destination == "outside"]:
             return Shown(True, _gather_evidence(outside))
         if claim.stated_backup or any(copy.destination == "unknown" for copy in copies):
@@ -285,15 +353,9 @@ class Backups:
             reasons = [self._unread_destinations.get(copy.tool) for copy in copies]
             reasons.extend(self.unread.values())
             return NotKnown(next(filter(None, reasons), NO_DESTINATION), setting)
-        if doubt := self._find_doubt(claim):
-            return NotKnown(doubt)
+        if findings.doubts:
+            return NotKnown(findings.doubts[0].reason)
         return Shown(False, _gather_evidence(copies))
-
-    def _find_doubt(self, claim: VolumeClaim) -> Missing | None:
-        """Return why a PVC may have a backup that wasn't seen, such as a kind of backup that couldn't be read."""
-        scopes = ((claim.namespace, claim.name), (claim.namespace, ""), ("", ""))
-        doubts = [*self.unread.values(), *(self._doubts[scope] for scope in scopes if scope in self._doubts)]
-        return doubts[0] if doubts else None
 
     def failure_of(self, claim: VolumeClaim) -> BackupRun | None:
         """Return the last backup run for a PVC or its namespace, if its failure may concern the volume."""
@@ -301,7 +363,8 @@ class Backups:
 
     def archiving_fails_since(self, claim: VolumeClaim) -> datetime | None:
         """Return since when the database on a PVC has failed to archive its write-ahead log; None if it hasn't."""
-        return self._archiving_failures.get((claim.namespace, claim.name))
+        run = self._archiving_failures.get((claim.namespace, claim.name))
+        return run.ended_at if run else None
 
     def has_saved_anything(self, tool: str) -> bool:
         """Return whether a backup run of a tool has completed, at least in part."""

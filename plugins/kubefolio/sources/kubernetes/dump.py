@@ -134,7 +134,7 @@ class _Dump:
         if namespaces:
             partial = Partial(reason, tuple(map(Untrusted, sorted(namespaces))), tuple(listing.skipped))
         origin = msgspec.structs.replace(origin, partial=partial, ignored_fields=tuple(sorted(listing.ignored_fields)))
-        return Reading(tuple(listing.facts), origin)
+        return Reading(tuple(kind.keep(listing.facts)), origin)
 
     def explain_gap(self, kind: str, parts: Sequence[Part]) -> Missing:
         """Return why the files may lack objects of a kind."""

@@ -17,7 +17,7 @@ from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.problems import list_problems
 from kubefolio.facts.repository import CommitHistory, DocumentProblem
 from kubefolio.model.declared import list_undeployed
-from kubefolio.model.kinds import KIND_NAMES
+from kubefolio.model.kinds import FAILURE_FIELDS, KIND_NAMES
 from kubefolio.rendering.components.links import DATA
 from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.unread import describe_unread
@@ -136,6 +136,7 @@ def _describe_source(facts: FactSet, source: str, *, has_counts: bool) -> Source
         if _is_missing(reading, "absent"):
             not_installed.append(name)
         else:
+            name = tr("{kind}, only failed ones", kind=name) if field in FAILURE_FIELDS else name
             rows.append(_describe_reading(name, reading, has_count=has_counts))
     return Source(SOURCES[source], rows, not_installed)
 
