@@ -54,6 +54,11 @@ class Condition(msgspec.Struct, frozen=True):
     since: Public[datetime | Missing | None] = NOT_RECORDED
 
 
+MINIKUBE_MARK = "minikube.k8s.io/version"
+K3D_MARK = "k3d.io/node"
+"""A mark of ours: k3d only shows in a node's name, which may be private."""
+
+
 class Node(msgspec.Struct, frozen=True):
     name: AliasedNode[Untrusted]
     roles: Name[tuple[Untrusted, ...]]
@@ -109,6 +114,12 @@ class Node(msgspec.Struct, frozen=True):
     def adds_capacity(self) -> bool:
         """Return whether its CPU and memory belong in the cluster's totals."""
         return not (self.is_down or self.is_virtual)
+
+    @property
+    def is_container(self) -> bool:
+        """Return whether it's a container of kind, k3d or minikube, and so reports all that its host has."""
+        is_minikube = MINIKUBE_MARK in self.marks and not self.os_image.startswith("Buildroot")  # its VMs run that
+        return self.provider == "kind" or K3D_MARK in self.marks or is_minikube
 
     @property
     def is_control_plane(self) -> bool:

@@ -17,6 +17,7 @@ from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
 from kubefolio.model.system_namespaces import name_of_system_namespace
+from kubefolio.model.usage.nodes import add_up_sizes
 from kubefolio.support.arithmetic import exact_sum
 
 FINISHED = frozenset({"Succeeded", "Failed"})
@@ -175,7 +176,9 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
 
     def of_nodes(field: str) -> Callable[[FactSet], float]:
         read: Callable[[Node], float | Missing] = attrgetter(f"{field}.{suffix}")
-        return lambda facts: exact_sum(need(read(node)) for node in _list_real_nodes(facts) if node.adds_capacity)
+        return lambda facts: add_up_sizes(
+            (need(read(node)), node.is_container) for node in _list_real_nodes(facts) if node.adds_capacity
+        )
 
     def requested(facts: FactSet) -> float:
         left_out = {"", *(node.name for node in seen(facts.nodes) if not node.adds_capacity)}

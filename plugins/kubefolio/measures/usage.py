@@ -13,7 +13,15 @@ from kubefolio.facts.metrics import Point, Query, QueryResult
 from kubefolio.facts.migrations.queries import WITHOUT_NODE_TOTALS
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.measures.promql import BY_ID, answer, known_answer, latest
-from kubefolio.model.usage.nodes import NodeTotal, add_up_nodes, add_up_weeks, index_by_node, is_current, read_present
+from kubefolio.model.usage.nodes import (
+    NodeTotal,
+    add_up_nodes,
+    add_up_weeks,
+    index_by_node,
+    is_current,
+    list_containers,
+    read_present,
+)
 from kubefolio.support.language import tr
 
 _CAPACITIES = {"cpu": "cpu_cores", "memory": "memory_bytes"}
@@ -36,16 +44,16 @@ def add_up_week(facts: FactSet, resource: str) -> dict[datetime, NodeTotal]:
     weeks = index_by_node(facts, answer(facts, BY_ID[f"node.{resource}"]))
     if resource in _CAPACITIES:
         capacities = _read_sizes(facts, resource)
-        return add_up_weeks(weeks, lambda name, _: capacities.get(name))
+        return add_up_weeks(weeks, lambda name, _: capacities.get(name), list_containers(facts))
     by_node = index_by_node(facts, answer(facts, BY_ID["node.disk_size"]))
     sizes = {(name, point.at): point.value for name, points in by_node.items() for point in points}
-    return add_up_weeks(weeks, lambda name, at: sizes.get((name, at)))
+    return add_up_weeks(weeks, lambda name, at: sizes.get((name, at)), list_containers(facts))
 
 
 def add_up_peaks(facts: FactSet, resource: str, peaks: QueryResult) -> list[Point]:
     """Return the cores or bytes that the nodes used together, at the times in an answer about their peaks."""
     capacities = _read_sizes(facts, resource)
-    totals = add_up_weeks(index_by_node(facts, peaks), lambda name, _: capacities.get(name))
+    totals = add_up_weeks(index_by_node(facts, peaks), lambda name, _: capacities.get(name), list_containers(facts))
     return [Point(at, total.share * total.size) for at, total in totals.items()]
 
 
@@ -97,7 +105,7 @@ MEASURES = (
     _measure_share("memory", "Memory in use", "Share of the nodes' memory that isn't available (MemAvailable)."),
     _measure_share(
         "disk",
-        "Disk in use",
+        "Monitored disks in use",
         "Share of the nodes' local file systems that's used, as in df. Pods' volumes and network file systems don't "
         "count.",
     ),

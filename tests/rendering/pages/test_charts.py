@@ -97,7 +97,7 @@ def test_cpu_that_prometheus_only_partly_watched_is_a_gap():
 
 def test_the_clusters_line_does_not_drop_when_a_node_falls_silent():
     weeks = {"ash": series(0.5).points, "elm": series(0.5, hours_ago=49).points}
-    totals = add_up_weeks(weeks, lambda _name, _at: 8)
+    totals = add_up_weeks(weeks, lambda _name, _at: 8, ())
     assert {total.size for total in totals.values() if not total.left_out} == {16}
     assert sum(bool(total.left_out) for total in totals.values()) == 49
 

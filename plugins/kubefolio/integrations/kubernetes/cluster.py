@@ -4,7 +4,7 @@ import re
 from hashlib import sha256
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.cluster import Condition, Taint
+from kubefolio.facts.cluster import K3D_MARK, MINIKUBE_MARK, Condition, Taint
 from kubefolio.integrations.kubernetes import scheduling
 from kubefolio.integrations.shared.common import (
     LABELS,
@@ -29,7 +29,7 @@ LABEL_MARKS = (
     "kubernetes.azure.com/cluster",
     "lke.linode.com/pool-id",
     "microk8s.io/cluster",
-    "minikube.k8s.io/version",
+    MINIKUBE_MARK,
     "node.openshift.io/os_id",
 )
 """Labels of nodes that only one distribution or cloud uses."""
@@ -104,6 +104,7 @@ def marks(
         FLANNEL_MARK: flannel,
         K3S_NO_POLICIES: is_off,
         K3S_POLICIES: is_server and not is_off,
+        K3D_MARK: k3s and (labels or {}).get("kubernetes.io/hostname", "").startswith("k3d-"),
     }
     label_keys = [key for key in LABEL_MARKS if key in (labels or {})]
     return tuple(map(Text, (*label_keys, *(key for key, value in annotations.items() if value))))

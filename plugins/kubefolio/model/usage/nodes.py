@@ -1,7 +1,7 @@
 """How full each node is, and all of them together."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from datetime import datetime
 from math import fsum
 from typing import NamedTuple
@@ -11,6 +11,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.matching import build_node_finder
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Point, QueryResult
+from kubefolio.support.arithmetic import exact_sum
 
 _HOUR_S = 3600
 
@@ -23,6 +24,20 @@ class NodeTotal(NamedTuple):
     nodes: frozenset[str]
     left_out: tuple[float | None, ...] = ()
     """The size of each real node that's down or not measured; None if that's unknown."""
+
+
+def add_up_sizes(sizes: Iterable[tuple[float, bool]]) -> float:
+    """Return what nodes have together, given each one's size and `is_container`. Containers share one host."""
+    machines = []
+    containers = []
+    for size, is_container in sizes:
+        (containers if is_container else machines).append(size)
+    return exact_sum([*machines, max(containers, default=0)])  # the same in any order, and aliases change the order
+
+
+def list_containers(facts: FactSet) -> set[str]:
+    """Return the names of the nodes that are containers on one host."""
+    return {node.name for node in seen(facts.nodes) if node.is_container}
 
 
 def is_current(facts: FactSet, points: tuple[Point, ...], step_s: int) -> bool:
@@ -46,7 +61,9 @@ def read_present(facts: FactSet, result: QueryResult | Missing) -> dict[str, flo
 
 
 def add_up_weeks(
-    weeks: Mapping[str, tuple[Point, ...]], find_size: Callable[[str, datetime], float | None]
+    weeks: Mapping[str, tuple[Point, ...]],
+    find_size: Callable[[str, datetime], float | None],
+    containers: Collection[str],
 ) -> dict[datetime, NodeTotal]:
     """Return the total of the measured nodes at each time. A node whose series has a gap counts in `left_out`."""
     by_time = defaultdict[datetime, dict[str, tuple[float, float]]](dict)
@@ -60,7 +77,8 @@ def add_up_weeks(
     for at, amounts in sorted(by_time.items()):
         gaps = sum(began_at <= at for began_at in beginnings) - len(amounts)
         used, whole = map(fsum, zip(*amounts.values(), strict=True))
-        totals[at] = NodeTotal(used / whole, whole, frozenset(amounts), (None,) * gaps)
+        size = add_up_sizes((own, name in containers) for name, (_, own) in amounts.items()) if containers else whole
+        totals[at] = NodeTotal(used / whole, size, frozenset(amounts), (None,) * gaps)
     return totals
 
 
@@ -70,7 +88,9 @@ def add_up_nodes(facts: FactSet, shares: Mapping[str, float], sizes: Mapping[str
     measured = [name for name in names if name in shares and sizes.get(name)]
     if not measured:
         return None
-    size = fsum(sizes[name] for name in measured)  # the same in any order, and aliases change the order
+    whole = fsum(sizes[name] for name in measured)  # the same in any order, and aliases change the order
     used = fsum(shares[name] * sizes[name] for name in measured)
     others = {node.name for node in seen(facts.nodes) if not node.is_virtual}.difference(measured)
-    return NodeTotal(round(used / size, 12), size, frozenset(measured), tuple(map(sizes.get, sorted(others))))
+    containers = list_containers(facts)
+    size = add_up_sizes((sizes[name], name in containers) for name in measured)
+    return NodeTotal(round(used / whole, 12), size, frozenset(measured), tuple(map(sizes.get, sorted(others))))

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import NamedTuple
 
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.measures.base import format_value, total
+from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application
+from kubefolio.model.usage.nodes import add_up_sizes
 from kubefolio.support.language import tr, trn
 
 
@@ -67,8 +68,8 @@ def describe_capacity(nodes: Sequence[Node], format_memory: Callable[[float], st
     nodes = [node for node in nodes if not node.is_virtual]
     if not nodes:
         return ""
-    cores = total(node.capacity.cpu_cores for node in nodes)
-    memory = total(node.capacity.memory_bytes for node in nodes)
+    cores = attempt(lambda: add_up_sizes((need(node.capacity.cpu_cores), node.is_container) for node in nodes))
+    memory = attempt(lambda: add_up_sizes((need(node.capacity.memory_bytes), node.is_container) for node in nodes))
     phrases = []
     if not isinstance(cores, Missing):
         phrases.append(format_value(cores, "cores"))

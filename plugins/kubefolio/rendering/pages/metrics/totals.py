@@ -13,7 +13,7 @@ from kubefolio.measures.pod_usage import answer_beside
 from kubefolio.measures.promql import answer, latest
 from kubefolio.measures.queries import HOUR_S
 from kubefolio.measures.usage import add_up_peaks, add_up_week, find_node_total
-from kubefolio.model.usage.nodes import NodeTotal, is_current
+from kubefolio.model.usage.nodes import NodeTotal, add_up_sizes, is_current
 from kubefolio.model.usage.peaks import Peaks
 from kubefolio.rendering.components.chart import LevelLine, draw_chart
 from kubefolio.rendering.pages.base import PageData
@@ -158,8 +158,10 @@ def _add_amounts(load: NodeLoad, resource: Resource) -> Total | None:
 
 def _add_sizes(load: NodeLoad, resource: Resource, names: Collection[str]) -> float:
     """Return what some nodes have together; 0 unless it's known of each."""
-    sizes = [load.find_size(name, resource) for name in names]
-    return exact_sum(sizes) if all(sizes) else 0
+    sizes = {name: load.find_size(name, resource) for name in names}
+    if not all(sizes.values()):
+        return 0
+    return add_up_sizes((size, load.nodes[name].is_container) for name, size in sizes.items())
 
 
 def _describe(load: NodeLoad, resource: Resource, share: float, names: Collection[str]) -> Total:
