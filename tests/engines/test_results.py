@@ -213,3 +213,17 @@ def test_probes_are_mentioned_once_below_the_table(share, mentions):
     shown = BeautifulSoup(results.replace_tables(markdown.markdown(page, extensions=["tables"])), "html.parser")
     assert "automated" not in shown.table.text
     assert shown.text.count("Up to 50% of the requests are automated checks") == mentions
+
+
+@pytest.mark.slow
+def test_a_page_that_loops_over_a_partly_read_list_says_so(tmp_path):
+    broken = deployment("wiki/wiki") | {"spec": {"replicas": "many"}}
+    (tmp_path / "dump.json").write_text(json.dumps({"kind": "List", "items": [deployment("shop/shop"), broken]}))
+    site = SmallSite(tmp_path)
+    site.configure(sources={"kubernetes": {"dump": "dump.json"}})
+    site.write("mkdocs.yml", site.read("mkdocs.yml").replace("- kubefolio/gate:", "- macros\n- kubefolio/gate:"))
+    site.write("docs/index.md", "# Home\n\nDeployments: {{ facts.deployments | length }}\n")
+    site.succeed("build", "--no-strict")
+    page = html.unescape(site.read("site/index.html"))
+    assert "Deployments: 1" in page
+    assert "Some objects could not be read and are left out." in page

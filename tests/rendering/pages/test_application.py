@@ -37,7 +37,7 @@ def test_crash_shows_exit_code_and_next_command() -> None:
     assert (page.condition.says, page.crash.restarts, page.crash.every) == ("is crashing", 214, "5 minutes")
     clues = {clue.label: clue.text for clue in page.clues}
     assert clues["Last stop"] == "Error, exit code 1, 22 Nov, 11:57"
-    assert clues["Memory"] == "411.3\N{NO-BREAK SPACE}MiB of 1\N{NO-BREAK SPACE}GiB at most"
+    assert clues["Memory"] == "Highest measured: 411.3\N{NO-BREAK SPACE}MiB of 1\N{NO-BREAK SPACE}GiB"
     assert clues["Git"] == "Last commit came 3 hours after the pod started"
     assert clues["What to check next"] == "kubectl logs -n paperless-ngx deployment/paperless-ngx -c paperless-ngx -p"
     assert not views()["immich"].clues

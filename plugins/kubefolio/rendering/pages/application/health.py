@@ -192,7 +192,7 @@ def _describe_memory(page_data: PageData, workload: Workload, pod: Pod) -> str:
     limit = sum(size.memory_limit for size in pod.sizes if size.name == name)
     if not peak or not limit:
         return ""
-    return tr("{size} of {limit} at most", size=format_size(peak), limit=format_size(limit))
+    return tr("Highest measured: {size} of {limit}", size=format_size(peak), limit=format_size(limit))
 
 
 def _describe_node(page_data: PageData, node: str) -> str:

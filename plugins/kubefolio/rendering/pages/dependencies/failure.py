@@ -114,6 +114,10 @@ def describe_failures(page_data: PageData) -> Failures | None:
     method = tr("Worked out from where pods and volumes are; no node was switched off.")
     if scope := _describe_scope(len(forecast.running), len(need(page_data.all_applications))):
         method += f" {scope}"
+    survivors = tr(
+        "It assumes that file shares and cloud disks survive, and that no write waits for a lost webhook or replica."
+    )
+    method += f" {survivors}"
     if not page_data.site.shows_gaps:
         return Failures(f"{_count_survivors(forecast)} {method}")
     writer = _Writer(page_data, forecast)
