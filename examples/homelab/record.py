@@ -28,7 +28,7 @@ from kubefolio.collect.wanted import Wanted
 from kubefolio.config.settings import Settings, SourcesSettings, TrackRecordSettings
 from kubefolio.facts.base import Reading
 from kubefolio.facts.cluster import Namespace, ServerVersion
-from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.facts.snapshot import answer_for_example, write_snapshot
 from kubefolio.measures import load_catalogue
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -114,7 +114,7 @@ def record_facts(stage: Stage, output: Path) -> None:
     facts = msgspec.structs.replace(
         facts, namespaces=_unnamed(facts.namespaces), version=without_endpoint(facts.version)
     )
-    write_snapshot(msgspec.structs.replace(facts, example=True), output)
+    write_snapshot(answer_for_example(msgspec.structs.replace(facts, example=True)), output)
 
 
 def without_endpoint(version: Reading[ServerVersion]) -> Reading[ServerVersion]:

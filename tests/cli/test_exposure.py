@@ -11,7 +11,7 @@ import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
-from kubefolio.cli.advice.exposure import describe_unconfirmed, examine_exposure
+from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
@@ -34,10 +34,17 @@ def zones(facts):
     return [application.zone for application in applications(facts) if application.routes]
 
 
-def test_try_says_that_only_addresses_make_a_route_private_until_the_list_is_confirmed():
+def test_a_list_without_a_tick_says_that_the_internet_reaches_nothing():
     facts = cluster(ingress(address=HOME))
-    assert "judged by its addresses" in describe_unconfirmed(facts)[0]
-    assert describe_unconfirmed(tick(facts)) == []
+    assert zones(facts) == ["unknown"]
+    assert tick(facts).exposure.internet == ()
+    assert zones(tick(facts)) == ["network"]
+
+
+def test_doctor_offers_the_empty_list_if_there_is_no_way_in():
+    (finding,) = examine_exposure(cluster(), "")
+    assert finding.text.endswith("exposure: {internet: []}")
+    assert not list(examine_exposure(cluster(internet=[]), ""))
 
 
 def test_the_rest_never_includes_what_a_tunnel_reaches():

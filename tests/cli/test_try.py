@@ -24,7 +24,6 @@ from kubefolio.cli.try_ import show_exposure
 from kubefolio.collect.read import read_example
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import write_snapshot
-from kubefolio.model.applications import applications
 from tests.model.manifests import deployment
 from tests.real.servers.ports import free_port
 from tests.scenarios import scenario
@@ -146,7 +145,7 @@ def test_without_a_cluster_only_declared_hosts_are_shown(capsys: pytest.CaptureF
         msgspec.structs.replace(one, name=U("db"), routes=()),
         msgspec.structs.replace(one, routes=world.http_routes.known),
     ]
-    show_exposure(applications(FactSet(declared_applications=found(*both))))
+    show_exposure(FactSet(declared_applications=found(*both)))
     said = capsys.readouterr().out
     assert "2 applications, 1 with a route or an open port." in said
     assert re.search(" With a route or open port +No route found *\n +1 application +1 application", said)

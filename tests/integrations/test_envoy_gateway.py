@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.editions import answered
 from tests.model.manifests import thing
 from tests.model.reach import API, cluster, gateway, listener, route, shop
 
@@ -40,14 +41,14 @@ RULES = {
 def test_the_first_matching_rule_decides(name):
     expected, default, *rules = RULES[name]
     guard = policy({"defaultAction": default, "rules": rules})
-    assert shop(cluster(gateway(), route(), guard)).zone == expected
+    assert shop(answered(cluster(gateway(), route(), guard))).zone == expected
 
 
 @pytest.mark.parametrize(("second", "expected"), [({"rules": [LAN]}, "network"), (None, "internet")])
 def test_the_most_open_listener_decides(second, expected):
     https = policy({"rules": [LAN]}, "Gateway", "edge/main", "https")
     http = policy(second, "Gateway", "edge/main", "http")
-    assert shop(cluster(gateway(listener(), listener("http", 80)), route(), https, http)).zone == expected
+    assert shop(answered(cluster(gateway(listener(), listener("http", 80)), route(), https, http))).zone == expected
 
 
 def test_a_restricted_rule_may_be_the_only_one():
@@ -65,7 +66,7 @@ def test_a_restricted_rule_may_be_the_only_one():
 def test_a_merge_keeps_what_the_route_does_not_set(of_gateway, of_route, expected):
     own = policy(of_route)
     own["spec"]["mergeType"] = "StrategicMerge"
-    assert shop(cluster(gateway(), route(), policy(of_gateway, "Gateway", "edge/main"), own)).zone == expected
+    assert shop(answered(cluster(gateway(), route(), policy(of_gateway, "Gateway", "edge/main"), own))).zone == expected
 
 
 ONLY_LAN = policy({"rules": [LAN]}, "Gateway", "edge/main")
@@ -105,4 +106,4 @@ IN_EFFECT = {
 @pytest.mark.parametrize("name", IN_EFFECT)
 def test_only_the_policy_in_effect_makes_a_route_private(name):
     expected, *objects = IN_EFFECT[name]
-    assert shop(cluster(*objects)).zone == expected
+    assert shop(answered(cluster(*objects))).zone == expected

@@ -15,6 +15,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.software import Software
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import Application, applications, list_with_apart
+from tests.editions import answered
 from tests.model.manifests import deployment, labels, read_world, service, thing
 from tests.privacy import public
 from tests.scenarios import scenario, without
@@ -59,7 +60,7 @@ def parts(one: Application) -> list[str]:
 def test_cluster_without_gitops_has_helm_releases_and_applied_manifests(
     world: str, expected: dict[str, tuple[str, ...]]
 ) -> None:
-    facts = read_world(world)
+    facts = answered(read_world(world))
     seen = {one.name: (one.deployed_by, one.zone, one.health, one.version) for one in applications(facts)}
     assert seen == expected
     measured = measure_all(facts)

@@ -8,6 +8,7 @@ from kubefolio.model.applications import applications
 from kubefolio.model.data.declared_backups import list_declared_backups
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
+from tests.editions import answered
 from tests.model.manifests import thing
 from tests.model.programs import program, request, route, summarise
 from tests.scenarios.objects import found
@@ -86,7 +87,9 @@ def test_a_tunnel_of_another_cluster_may_reach_an_address_but_no_service(tmp_pat
         "east": {"edge": [gateway("10.0.0.2")], "tunnel": tunnel_to(target)},
         "west": {"edge": [gateway("10.0.0.1")], "notes": routed_notes()},
     }
-    assert [each.zone for each in applications(read_clusters(tmp_path, clusters)) if each.name == "notes"] == [zone]
+    assert [
+        each.zone for each in applications(answered(read_clusters(tmp_path, clusters))) if each.name == "notes"
+    ] == [zone]
 
 
 def test_an_application_of_several_clusters_is_as_open_as_in_any(tmp_path):

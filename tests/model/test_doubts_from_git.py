@@ -14,6 +14,7 @@ from kubefolio.model.dependencies.waves import index_main_waves
 from kubefolio.model.guesses import has_guessed_exposure, has_guessed_version
 from kubefolio.rendering.components.unread import describe_unread
 from kubefolio.sources.kubernetes.client import KubernetesSettings
+from tests.editions import answered
 from tests.model.dependencies.worlds import application, edges, manifest, read_folders, read_repository, route
 from tests.sources.gitops.manifests import URL, application_set
 
@@ -89,7 +90,9 @@ def test_only_what_the_values_of_an_unrendered_chart_tell_is_a_guess(tmp_path):
     service["spec"] |= balancer
     (tmp_path / "blog").mkdir()
     (tmp_path / "blog/all.yaml").write_text(yaml.safe_dump_all([workload, service]))
-    facts = read_units(tmp_path, unit("blog", path="blog"), unit("wiki", image={"tag": "2.0.0"}, service=balancer))
+    facts = answered(
+        read_units(tmp_path, unit("blog", path="blog"), unit("wiki", image={"tag": "2.0.0"}, service=balancer))
+    )
     answers = [(each.zone, has_guessed_version(each), has_guessed_exposure(each)) for each in applications(facts)]
     assert answers == [("network", False, False), ("network", True, True)]
 

@@ -15,6 +15,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.integrations.shared.addresses import zone_of
 from kubefolio.model.applications import applications
+from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios.objects import U, found
 
@@ -38,7 +39,7 @@ def route(*gateways: str) -> dict[str, Any]:
 def zone(*objects: dict[str, Any]) -> str:
     """Return the zone of the application `web` in a cluster with these objects."""
     world = read_objects((deployment("web/web"), service("web/web"), *objects))
-    return next(one.zone for one in applications(world) if one.name == "web")
+    return next(one.zone for one in applications(answered(world)) if one.name == "web")
 
 
 @pytest.mark.parametrize(

@@ -433,6 +433,10 @@ def _compare_access(name: str, before: Side, after: Side, network: str) -> Itera
     old = find_access(old_zone, earlier) if old_name else None
     new = find_access(new_zone, later)
 
+    # A day has no reasons, so a doubt that came or went may be due to the owner's answer, or to a newer release.
+    is_day = old_name and (earlier is None or later is None)
+    if is_day and "unknown" in (old_zone, new_zone) and "internet" not in (old_zone, new_zone):
+        return
     # A gap is something that couldn't be read. If only one side has it, that must not look like a change.
     may_be_local = later is None or later.is_local
     may_be_split = not old_name and before.state.gaps != after.state.gaps and may_be_local

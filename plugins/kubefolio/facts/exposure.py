@@ -82,7 +82,7 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     """Who can reach what, where no object shows it."""
 
     internet: Private[tuple[str, ...] | None] = None
-    """All that tunnels and port forwarding open to the internet: `gateway/NAME`, `class/NAME` or `*.example.com`."""
+    """All that tunnels and port forwarding open to the internet: `gateway/NAME`, `*.example.com`, or `[]` for none."""
     network: Private[tuple[str, ...]] = ()
     """What only your private network reaches, in the same forms."""
     unknown: Private[tuple[str, ...]] = ()
@@ -94,6 +94,11 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     def entries(self) -> tuple[str, ...]:
         """Return the entries of all lists."""
         return (*(self.internet or ()), *self.network, *self.unknown)
+
+    @property
+    def is_complete(self) -> bool:
+        """Return whether it also answers for the ways in that it doesn't name."""
+        return self.internet is not None or "*" in self.network
 
     def __post_init__(self) -> None:
         """Refuse entries that can match nothing."""

@@ -17,7 +17,7 @@ from kubefolio.model.applications import (
     may_have_dead_end,
 )
 from kubefolio.model.declared import check_unread
-from kubefolio.model.exposure import is_only_entrance
+from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.verdict import NotKnown, Verdict
 from kubefolio.support.language import tr
@@ -91,7 +91,10 @@ def _count_on_internet(facts: FactSet) -> Value:
     for application in counted:
         if isinstance(application.exposure, NotKnown):
             return application.exposure.reason
-    return sum(application.zone == "internet" for application in counted)
+    count = sum(application.zone == "internet" for application in counted)
+    if not count and not can_rule_out_internet(facts, (application.exposure for application in every)):
+        return NO_ANSWER
+    return count
 
 
 def _count_declared(facts: FactSet) -> int:

@@ -17,7 +17,7 @@ from kubefolio.model.failure.record import record_forecast
 from kubefolio.model.grouping.idle_claims import record_idle_claims
 from kubefolio.model.grouping.lineage import record_groups
 from kubefolio.model.roles import list_roles
-from kubefolio.model.zones import locate
+from kubefolio.model.zones import is_answered, locate
 
 
 class Conclusions(NamedTuple):
@@ -44,4 +44,5 @@ def conclude(facts: FactSet, *, shows_gaps: bool) -> Conclusions:
     for step in (grouped, with_forecast):
         if step is not located:
             forget_results(step)  # cached results would keep the private facts in memory
-    return Conclusions(msgspec.structs.replace(concluded, roles=roles), located)
+    concluded = msgspec.structs.replace(concluded, roles=roles, is_exposure_complete=is_answered(facts))
+    return Conclusions(concluded, located)

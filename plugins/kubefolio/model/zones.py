@@ -8,16 +8,19 @@ from msgspec import structs
 from kubefolio.facts.base import Reading, collect_origins
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, ROUTE_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.integrations.cloudflare_tunnel import TUNNEL
 from kubefolio.integrations.shared.addresses import PRIVATE
 from kubefolio.model.reach.declared import as_cluster, locate_applications
+from kubefolio.model.reach.suggestions import list_route_ways
 from kubefolio.model.reach.survey import Survey
 
 __all__ = [
     "PRIVATE",
     "TUNNEL",
     "has_only_git",
+    "is_answered",
     "locate",
     "state_exposure",
     "survey_of",
@@ -32,9 +35,29 @@ def has_only_git(facts: FactSet) -> bool:
 
 def state_exposure(facts: FactSet, stated: StatedExposure | None) -> FactSet:
     """Return the facts with the `exposure` option attached. A public snapshot keeps the exposure it was saved with."""
-    if stated is None or facts.edition == "public":
+    if stated is None:
         return facts
-    return structs.replace(facts, exposure=stated)
+    if facts.edition == "private":
+        return structs.replace(facts, exposure=stated)
+    if facts.is_exposure_complete is None and _may_have_been_saved_with(facts, stated):
+        return structs.replace(facts, is_exposure_complete=stated.is_complete)
+    return facts
+
+
+def _may_have_been_saved_with(public: FactSet, stated: StatedExposure) -> bool:
+    """Return False if the owner calls something public and a snapshot has nothing public: it's older than that."""
+    ways = list_route_ways(public)
+    for exposed in seen(public.services, public.declared_applications):
+        ways += exposed.ways
+    ways += filter(None, (each.way for each in seen(public.nodes, *pick(public, WORKLOAD_FIELDS))))
+    return not stated.internet or any(way.zone == "internet" for way in ways)
+
+
+def is_answered(facts: FactSet) -> bool | None:
+    """Return whether the owner has confirmed the list of ways in; None if a public snapshot didn't record that."""
+    if facts.edition == "public":
+        return facts.is_exposure_complete
+    return facts.exposure is not None and facts.exposure.is_complete
 
 
 @once

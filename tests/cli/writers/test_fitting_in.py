@@ -314,7 +314,7 @@ def test_the_site_gets_a_redirect_where_each_host_has_its_own(read, hosts, secti
     ("right", "busier", "address"),
     [("external", "main", "10.0.0.2"), ("main", "internal", "10.0.0.2"), ("main", "vpn", "100.101.1.2")],
 )
-def test_init_and_doctor_prefer_the_same_gateway(read, right, busier, address):
+def test_init_prefers_the_gateway_that_seems_meant_for_the_internet(read, right, busier, address):
     objects = [
         thing(API, "Gateway", f"edge/{name}", {"listeners": [SECURE]}, status={"addresses": [{"value": value}]})
         for name, value in {right: "10.0.0.1", busier: address}.items()
@@ -325,9 +325,6 @@ def test_init_and_doctor_prefer_the_same_gateway(read, right, busier, address):
         objects += [attached, deployment(f"apps/{name}", "example/app:1"), service(f"apps/{name}")]
     cluster = read(*objects)
     assert plan(cluster).values["gateway"]["name"] == right
-    advice = list(examine_exposure(cluster.facts, ""))[-1].text
-    assert f"gateway/edge/{right}" in advice
-    assert f"gateway/edge/{busier}" not in advice
 
 
 def test_a_class_that_was_not_read_is_not_shared(read):
@@ -391,15 +388,14 @@ def test_without_an_address_no_listener_counts_against_a_gateway(read):
 
 
 @pytest.mark.parametrize(
-    ("name", "unread", "words"),
-    [("internal", (), "name its entrance"), ("main", ("ingresses",), "not known for every application")],
+    ("unread", "words"), [((), '{unknown: ["gateway/edge/main"]}'), (("ingresses",), "not known for every application")]
 )
-def test_doctor_suggests_no_private_gateway_and_rules_out_nothing_unread(read, name, unread, words):
+def test_doctor_calls_no_gateway_public_and_rules_out_nothing_unread(read, unread, words):
     status = {"addresses": [{"value": "10.0.0.1"}]}
-    entrance = thing(API, "Gateway", f"edge/{name}", {"listeners": [SECURE]}, status=status)
+    entrance = thing(API, "Gateway", "edge/main", {"listeners": [SECURE]}, status=status)
     attached = route("wiki", "secure")
-    attached["spec"]["parentRefs"][0]["name"] = name
+    attached["spec"]["parentRefs"][0]["name"] = "main"
     facts = read(entrance, attached, deployment("apps/wiki"), service("apps/wiki")).facts
     (finding,) = examine_exposure(without(facts, *unread), "")
     assert words in finding.text
-    assert "gateway/edge" not in finding.text
+    assert "internet: [" not in finding.text

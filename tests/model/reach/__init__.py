@@ -9,8 +9,10 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
+from kubefolio.model.reach.statements import NOT_LISTED
 from kubefolio.model.zones import state_exposure
 from kubefolio.privacy.decisions import Choice
+from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios.objects import found
 
@@ -40,6 +42,12 @@ def cluster(*objects, rules=(), **stated):
 
 def shop(facts):
     return next(application for application in applications(facts) if application.name == "shop")
+
+
+def judge_shop(facts):
+    """Return the shop's zone. Its owner only answers if nothing but a private address is in doubt."""
+    reason = getattr(shop(facts).exposure, "reason", None)
+    return shop(answered(facts) if reason == NOT_LISTED else facts).zone
 
 
 def balancer(place, *addresses, ports=None, **spec):

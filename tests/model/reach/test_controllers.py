@@ -6,6 +6,7 @@ from kubefolio.cli.advice.exposure import list_rejections
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
+from tests.editions import answered
 from tests.model.manifests import service, thing
 from tests.model.reach import (
     DNS_TARGET,
@@ -177,7 +178,7 @@ PATHS = {
 @pytest.mark.parametrize("name", PATHS)
 def test_a_path_has_its_zone(name):
     expected, *objects = PATHS[name]
-    assert shop(cluster(*objects)).zone == expected
+    assert shop(answered(cluster(*objects))).zone == expected
 
 
 @pytest.mark.parametrize("controller", [running(address=HOME), [TRAEFIK], []], ids=["arguments", "Service", "nothing"])
@@ -205,7 +206,7 @@ def test_an_alias_is_a_name_for_the_whole_host(class_name, alias, expected, plac
     objects = [aliased] if place == "shop/shop" else [aliased, ingress(class_name, HOME)]
     controller = balancer(f"edge/{class_name}-ingress", HOME, ports={"https": 443})
     rules = [{"hostname": "buy.example.org", "service": f"https://{HOME}"}]
-    facts = cluster(controller, *objects, rules=rules)
+    facts = answered(cluster(controller, *objects, rules=rules))
     assert shop(facts).zone == expected
     assert b"example.org" not in encode_snapshot(public(facts, names=OPEN))
 
@@ -267,13 +268,14 @@ def test_a_tunnel_reaches_only_the_port_that_it_names(origin, expected):
     *objects, proxy = running(address=HOME)
     proxy["spec"]["ports"][1]["nodePort"] = 30443
     assert (
-        shop(cluster(*objects, proxy, ingress_route(), rules=[{"hostname": HOST, "service": origin}])).zone == expected
+        shop(answered(cluster(*objects, proxy, ingress_route(), rules=[{"hostname": HOST, "service": origin}]))).zone
+        == expected
     )
 
 
 @pytest.mark.parametrize(("address", "zone"), [(PUBLIC, "internet"), (HOME, "network")])
 def test_a_controller_has_the_zone_of_its_address_and_is_not_counted(address, zone):
-    facts = cluster(*running(address=address))
+    facts = answered(cluster(*running(address=address)))
     assert {application.name: application.zone for application in applications(facts)} == {
         "shop": "inside",
         "traefik": zone,
@@ -309,12 +311,15 @@ def test_a_reference_to_a_middleware_must_fit_safe_naming(is_safe, reference, zo
     manifest["metadata"]["annotations"] = {
         "traefik.ingress.kubernetes.io/router.middlewares": f"{reference}@kubernetescrd"
     }
-    assert shop(cluster(*running(naming), middleware, service, manifest)).zone == zone
+    assert shop(answered(cluster(*running(naming), middleware, service, manifest))).zone == zone
 
     own = ingress_route("lan.only", to="web")
-    assert shop(cluster(*running(naming), middleware, service, own)).zone == "network"
+    assert shop(answered(cluster(*running(naming), middleware, service, own))).zone == "network"
     at_entry_point = f"--entrypoints.websecure.http.middlewares={reference}@kubernetescrd"
-    assert shop(cluster(*running(naming, at_entry_point), middleware, service, ingress_route(to="web"))).zone == zone
+    assert (
+        shop(answered(cluster(*running(naming, at_entry_point), middleware, service, ingress_route(to="web")))).zone
+        == zone
+    )
 
 
 def test_the_owner_learns_what_to_compare_if_traefik_ignores_a_route():

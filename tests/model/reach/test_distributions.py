@@ -5,6 +5,7 @@ import yaml
 
 from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.model.verdict import Stated
+from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (
     HOME,
@@ -19,6 +20,7 @@ from tests.model.reach import (
     gateway,
     ingress,
     ingress_route,
+    judge_shop,
     route,
     shop,
 )
@@ -121,7 +123,7 @@ PATHS = {
 @pytest.mark.parametrize("name", PATHS)
 def test_a_path_has_its_zone(name):
     expected, *objects = PATHS[name]
-    assert shop(cluster(*objects)).zone == expected
+    assert judge_shop(cluster(*objects)) == expected
 
 
 @pytest.mark.parametrize("name", [name for name, path in PATHS.items() if path[0] == "unknown"])
@@ -148,7 +150,9 @@ def test_a_doubt_survives_redaction_and_doctors_line_settles_it(name):
     ],
 )
 def test_traefiks_client_ip_closes_only_if_every_request_must_match_it(condition, expected):
-    assert shop(cluster(PUBLIC_TRAEFIK, ingress_route(match=f"Host(`{HOST}`) && {condition}"))).zone == expected
+    assert (
+        shop(answered(cluster(PUBLIC_TRAEFIK, ingress_route(match=f"Host(`{HOST}`) && {condition}")))).zone == expected
+    )
 
 
 @pytest.mark.parametrize(
@@ -174,9 +178,9 @@ def test_an_alb_needs_no_certificate_in_its_ingress(manifest, has_tls):
     ],
 )
 def test_a_binding_that_the_controller_made_changes_nothing(generated, objects):
-    application = shop(cluster(generated, *objects))
+    application = shop(answered(cluster(generated, *objects)))
     assert application.zone == "network"
-    assert application.ways == shop(cluster(*objects)).ways
+    assert application.ways == shop(answered(cluster(*objects))).ways
 
 
 def test_the_owner_states_a_bound_service():
@@ -205,8 +209,8 @@ def test_the_authorization_of_a_merged_policy_replaces_that_of_the_gateway(spec,
     *_, shared = authorization(rules=[{"action": "Allow", "principal": {"clientCIDRs": [LAN]}}])
     shared["metadata"]["namespace"] = "edge"
     shared["spec"]["targetRefs"] = [{"kind": "Gateway", "name": "main"}]
-    assert shop(cluster(*objects, shared)).zone == "network"
-    assert shop(cluster(*objects, shared, own)).zone == expected
+    assert shop(answered(cluster(*objects, shared))).zone == "network"
+    assert shop(answered(cluster(*objects, shared, own))).zone == expected
 
 
 def test_an_unread_action_of_a_load_balancer_is_given_as_the_reason():

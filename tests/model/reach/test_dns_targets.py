@@ -3,7 +3,7 @@
 import pytest
 
 from tests.model.manifests import thing
-from tests.model.reach import DNS_TARGET, HOME, PUBLIC, balancer, cluster, gateway, ingress, route, shop
+from tests.model.reach import DNS_TARGET, HOME, PUBLIC, balancer, cluster, gateway, ingress, judge_shop, route
 from tests.model.reach.test_git import read_folder
 
 TARGET = "router.example.net"
@@ -39,11 +39,11 @@ CASES = {
 @pytest.mark.parametrize("name", CASES)
 def test_a_dns_target_needs_an_explanation(name):
     expected, objects, stated = CASES[name]
-    assert shop(cluster(*objects, **stated)).zone == expected
+    assert judge_shop(cluster(*objects, **stated)) == expected
 
 
 @pytest.mark.parametrize(("annotations", "expected"), [({}, "unknown"), (HOSTNAME, "network")])
 def test_a_gateway_in_git_can_give_its_service_the_name_that_it_points_to(tmp_path, annotations, expected):
     edge = gateway(annotations={DNS_TARGET: TARGET})
     edge["spec"] |= {"addresses": [{"value": HOME}], "infrastructure": {"annotations": annotations}}
-    assert shop(read_folder(tmp_path, edge, route())).zone == expected
+    assert judge_shop(read_folder(tmp_path, edge, route())) == expected

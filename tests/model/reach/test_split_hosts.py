@@ -8,6 +8,7 @@ import yaml
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.merge import seen
 from kubefolio.model.zones import locate, state_exposure
+from tests.editions import answered
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, OPEN, PUBLIC, cluster, gateway, route, shop
 from tests.model.reach.test_git import application, read, read_folder
@@ -44,7 +45,7 @@ def run_split(proxy, address=PUBLIC, stated=None, **paths):
     ],
 )
 def test_a_host_that_is_public_through_another_service_is_not_private(proxy, paths, zone):
-    facts = run_split(proxy, **paths)
+    facts = answered(run_split(proxy, **paths))
     assert shop(facts).zone == zone
     assert shop(public(facts, names=OPEN)).zone == zone
 
@@ -70,14 +71,14 @@ def test_a_listed_host_still_opens_what_no_proxy_is_known_to_reach(proxy, path):
 
 
 def test_the_private_route_stays_private_and_so_does_its_traffic():
-    zones = {each.namespace: each.zone for each in seen(locate(run_split(OUTPOST)).http_routes)}
+    zones = {each.namespace: each.zone for each in seen(locate(answered(run_split(OUTPOST))).http_routes)}
     assert zones == {"auth": "internet", "shop": "network"}
 
 
 @pytest.mark.parametrize(("listed", "zone"), [("internet", "internet"), ("network", "network")])
 def test_the_suggested_entry_settles_whether_a_service_passes_requests_on(listed, zone):
-    assert 'unknown: ["service/shop/shop"]' in shop(run_split("anubis")).exposure.setting
-    assert shop(run_split("anubis", stated=StatedExposure(**{listed: ("service/shop/shop",)}))).zone == zone
+    assert 'unknown: ["service/shop/shop"]' in shop(answered(run_split("anubis"))).exposure.setting
+    assert shop(answered(run_split("anubis", stated=StatedExposure(**{listed: ("service/shop/shop",)})))).zone == zone
 
 
 @pytest.mark.parametrize("entry", ["gateway/edge/external", HOST])

@@ -5,7 +5,6 @@ import re
 import pytest
 
 from kubefolio.cli.try_ import show_exposure
-from kubefolio.model.applications import applications
 from tests.model.manifests import deployment, service
 from tests.model.reach import TRAEFIK, TUNNEL, cluster, ingress
 from tests.rendering.single_cluster import render
@@ -13,14 +12,14 @@ from tests.scenarios import SITE, without
 
 
 def test_unread_routes_are_not_reported_as_no_address(capsys):
-    show_exposure(applications(without(cluster(TRAEFIK), "ingresses")))
+    show_exposure(without(cluster(TRAEFIK), "ingresses"))
     assert "1 application, exposure not known." in capsys.readouterr().out
 
 
 def test_the_columns_are_the_areas_of_the_map(capsys):
     others = deployment("blog/blog"), service("blog/blog"), deployment("job/worker")
     facts = cluster(TUNNEL, ingress(address=""), *others)
-    show_exposure(applications(facts))
+    show_exposure(facts)
     headings, counts, *rows = capsys.readouterr().out.splitlines()[-5:]
     assert re.search("With a route or open port +No exposure found", headings)
     assert re.search("1 application +3 applications", counts)
@@ -34,5 +33,5 @@ def test_the_columns_are_the_areas_of_the_map(capsys):
 )
 def test_a_long_name_is_whole_or_says_that_it_is_cut(capsys, monkeypatch, columns, shown):
     monkeypatch.setenv("COLUMNS", columns)
-    show_exposure(applications(cluster(deployment("a-long-name-of-thirty-letters/a-long-name-of-thirty-letters"))))
+    show_exposure(cluster(deployment("a-long-name-of-thirty-letters/a-long-name-of-thirty-letters")))
     assert shown in capsys.readouterr().out

@@ -11,6 +11,7 @@ from kubefolio.model.verdict import Stated
 from kubefolio.model.zones import state_exposure
 from kubefolio.support.errors import SettingsError
 from tests.cli.ticking import tick
+from tests.editions import answered
 from tests.model.reach import (
     HOME,
     HOST,
@@ -21,6 +22,7 @@ from tests.model.reach import (
     gateway,
     ingress,
     ingress_route,
+    judge_shop,
     listener,
     route,
     shop,
@@ -54,7 +56,7 @@ def rule(host, origin=TO_TRAEFIK, **more):
     ],
 )
 def test_the_first_matching_rule_decides(rules, expected):
-    assert shop(cluster(*BEHIND_TRAEFIK, rules=rules)).zone == expected
+    assert judge_shop(cluster(*BEHIND_TRAEFIK, rules=rules)) == expected
 
 
 @pytest.mark.parametrize(
@@ -70,7 +72,7 @@ def test_the_first_matching_rule_decides(rules, expected):
     ],
 )
 def test_a_rule_for_any_host_does_not_open_everything(objects, expected):
-    assert shop(cluster(TRAEFIK, *objects, rules=[rule("")])).zone == expected
+    assert shop(answered(cluster(TRAEFIK, *objects, rules=[rule("")]))).zone == expected
 
 
 @pytest.mark.parametrize(
@@ -138,4 +140,4 @@ def test_init_writes_the_answer_as_it_was_given(tmp_path):
 )
 def test_a_tunnel_to_the_https_listener_does_not_reach_a_route_on_port_80(section, origin, zone):
     both = gateway(listener("http", 80), listener(), address=HOME)
-    assert shop(cluster(both, route(sectionName=section), rules=[rule(HOST, origin)])).zone == zone
+    assert shop(answered(cluster(both, route(sectionName=section), rules=[rule(HOST, origin)]))).zone == zone

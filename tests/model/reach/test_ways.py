@@ -11,6 +11,7 @@ from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, doubt, judge_addresses
 from kubefolio.model.reach.statements import Statements, list_names
 from kubefolio.model.reach.tunnels import has_forwarder, list_tunnels
 from kubefolio.model.zones import locate
+from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import (
     DNS_TARGET,
@@ -24,6 +25,7 @@ from tests.model.reach import (
     gateway,
     ingress,
     ingress_route,
+    judge_shop,
     route,
     shop,
 )
@@ -122,7 +124,7 @@ def located_service(facts, name):
 @pytest.mark.parametrize("name", SERVICES)
 def test_a_service_has_each_way_that_needs_no_route(name):
     expected, manifest, options = SERVICES[name]
-    ways = located_service(cluster(manifest, deployment("shop/open"), **options), "open").ways
+    ways = located_service(answered(cluster(manifest, deployment("shop/open"), **options)), "open").ways
     assert [(way.zone, way.through) for way in ways] == expected
     assert not any(way.is_entrance for way in ways)
 
@@ -139,7 +141,7 @@ def test_a_service_has_each_way_that_needs_no_route(name):
     ],
 )
 def test_a_proxys_service_is_as_open_as_its_routes_and_no_way_of_its_own(proxy, options, zones):
-    located = located_service(cluster(proxy, ingress_route(), **options), "traefik")
+    located = located_service(answered(cluster(proxy, ingress_route(), **options)), "traefik")
     assert [way.zone for way in located.ways if way.is_entrance] == zones
     assert located.zone == "inside"
 
@@ -172,7 +174,7 @@ def test_a_proxys_service_is_as_open_as_its_routes_and_no_way_of_its_own(proxy, 
     ],
 )
 def test_a_route_is_opened_by_dns_by_nodes_or_by_a_host_that_it_matches(expected, objects, options):
-    assert shop(cluster(*objects, **options)).zone == expected
+    assert judge_shop(cluster(*objects, **options)) == expected
 
 
 def test_hosts_that_fare_alike_share_a_way():

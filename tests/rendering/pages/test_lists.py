@@ -20,6 +20,7 @@ from kubefolio.rendering.reference.table import HtmlTable
 from kubefolio.rendering.reference.wording import word_line
 from kubefolio.sources.gitops import reader
 from tests.compat.sites import FOLDER, SNAPSHOTS
+from tests.editions import answered
 from tests.model import reach
 from tests.model.manifests import deployment, labels, service, thing
 from tests.privacy import public
@@ -380,7 +381,7 @@ def test_gateways_of_one_host_have_their_own_zones_if_those_differ(address, thro
     route = reach.route(name="external")
     route["spec"]["parentRefs"].append({"namespace": "edge", "name": "internal"})
     facts = reach.cluster(route, reach.gateway(name="external"), reach.gateway(address=address, name="internal"))
-    (row,) = read_rows(facts, "hosts")
+    (row,) = read_rows(answered(facts), "hosts")
     assert "; ".join(through) in row
 
 

@@ -10,6 +10,8 @@ from kubefolio.facts.base import Reading
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import applications
 from kubefolio.model.data.storage import name_class
+from kubefolio.model.reach.statements import NOT_LISTED
+from kubefolio.model.reach.tunnels import SOME_TUNNEL
 from kubefolio.model.zones import locate
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.application.floors import list_floors
@@ -102,7 +104,7 @@ def test_nothing_is_called_private_if_a_remote_base_may_run_a_tunnel(tmp_path, k
         "wiki/rules.txt": RULES,
     }
     (wiki,) = applications(read_folders(tmp_path, files))
-    assert wiki.zone == ("unknown" if may_run else "network")
+    assert wiki.exposure.reason == (SOME_TUNNEL if may_run else NOT_LISTED)
 
 
 def test_nothing_is_called_private_if_another_repository_may_run_a_tunnel(tmp_path):

@@ -20,6 +20,7 @@ from kubefolio.rendering.pages.exposure import NAMES
 from kubefolio.rendering.pages.map.drawing import draw_map
 from kubefolio.sources.kubernetes import KubernetesSettings
 from tests.comparisons import CASES
+from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import HOME, NODE, balancer, gateway, route
 from tests.rendering.pages.test_lists import ingress, read_git, read_rows, wiki
@@ -108,7 +109,7 @@ def build(seed):
     if seed in DUMPS:
         facts = read_live(Settings(sources=SourcesSettings(KubernetesSettings(dump=str(CASES / seed)))), NOW)
     else:
-        facts = read_objects(list_objects(Random(seed)))  # noqa: S311  # no secret
+        facts = answered(read_objects(list_objects(Random(seed))))  # noqa: S311  # no secret
     world = PageData(facts, PRIVATE)
     pages = {file.path.removesuffix("/index.md"): file.content for file in render(facts, PRIVATE)}
     return world, pages | {"map": draw_map(world, "")}

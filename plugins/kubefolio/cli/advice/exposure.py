@@ -18,14 +18,9 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, applications, list_apart
-from kubefolio.model.exposure import find_exposure_gap
-from kubefolio.model.reach.statements import name_entry
-from kubefolio.model.reach.suggestions import (
-    is_local_host,
-    list_tailnet_entrances,
-    rate_entrance,
-    suggest_option,
-)
+from kubefolio.model.exposure import can_rule_out_internet, find_exposure_gap
+from kubefolio.model.reach.statements import format_option, name_entry
+from kubefolio.model.reach.suggestions import is_local_host, suggest_option
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, survey_of
 from kubefolio.rendering.pages.exposure import place_applications
@@ -57,11 +52,10 @@ def examine_exposure(
         yield ResultLine("warning", _advise_option(facts, can_ask_tunnels=can_ask_tunnels, can_tick=can_tick), area)
     elif reason := _find_reason_for_unknown(facts):  # no option would help, so there's only the reason to give
         yield ResultLine("skipped", f"not known for every application: {reason.missing}", area)
-    elif private_ways := _list_forwardable_ways(facts):  # all looks private, but a router may forward a port
-        advice = _advise_forwarding(facts, private_ways)
-        if can_tick:
-            advice += ", or tick it in a list: kubefolio init"
-        yield ResultLine("ok", f"no object shows a way in from the internet.\n{advice}", area)
+    elif _lacks_empty_list(facts):
+        where_and_line = place_line(format_option(internet=()))
+        text = f"no object shows a way in from the internet. If there's none, put this line {where_and_line}"
+        yield ResultLine("skipped", text, area)
 
 
 def list_rejections(facts: FactSet, area: str = "") -> Iterator[ResultLine]:
@@ -80,22 +74,17 @@ def list_rejections(facts: FactSet, area: str = "") -> Iterator[ResultLine]:
 
 
 def has_question(facts: FactSet) -> bool:
-    """Return whether it's worth asking the owner what the internet reaches in this cluster.
-
-    It is if an application's exposure isn't known without the answer, or routes only look private by their addresses.
-    """
+    """Return whether some application's exposure isn't known until the owner says what the internet reaches."""
     if facts.edition == "public" or facts.example:  # redacted facts lack the real names, and the demo's are invented
         return False
-    return bool(_find_unsettled(facts) or _list_forwardable_ways(facts))
+    return bool(_find_unsettled(facts))
 
 
-def describe_unconfirmed(facts: FactSet) -> list[str]:
-    """Return a remark for `try` if all routes count as private only because of their addresses; otherwise none."""
-    if facts.edition == "public":  # redacted facts lack the addresses
-        return []
-    if not _list_forwardable_ways(facts):  # the owner has answered, something is public, or there's no private route
-        return []
-    return ["The private network is judged by its addresses. A port that your router forwards doesn't show in them."]
+def _lacks_empty_list(facts: FactSet) -> bool:
+    """Return whether only the owner's word is missing for the site to say that the internet reaches nothing."""
+    every = _list_applications(facts)
+    is_closed = all(application.zone in ("network", "inside") for application in every)
+    return bool(every) and is_closed and not can_rule_out_internet(facts, (each.exposure for each in every))
 
 
 def _has_read_every_way(facts: FactSet) -> bool:
@@ -208,51 +197,6 @@ def _advise_asking_cloudflared(facts: FactSet) -> Iterator[str]:
         urls = json.dumps([connector.urls[0] for connector in reachable])
         yield f"To read the rules from cloudflared, set sources.kubernetes.tunnels to {urls}"
         yield "Or state them yourself:"
-
-
-# --- a port that the owner's router forwards, which no object in the cluster shows
-
-
-def _list_forwardable_ways(facts: FactSet) -> list[Way]:
-    """Return the routes that look private, but that a port forwarded by the owner's router would open to the internet.
-
-    Return none if the owner has set the `exposure` option, or an object already shows a way in from the internet.
-    """
-    ways: list[Way] = []
-    for application in _list_applications(facts):
-        ways += application.ways
-    if facts.exposure or any(way.zone == "internet" for way in ways):
-        return []
-
-    forwardable = []
-    for way in ways:
-        if way.zone != "network":  # that's the zone of the private network
-            continue
-        if way.through == "tailnet" or way.entrance in list_tailnet_entrances(facts):
-            continue  # a router can't forward a port to an address on Tailscale's network
-        is_route = way.hosts and way.through != "service"  # rather than a port of a Service
-        if is_route:
-            forwardable.append(way)
-    return forwardable
-
-
-def _advise_forwarding(facts: FactSet, private_ways: list[Way]) -> str:
-    """Return the advice to put an entrance into `exposure.internet` if the owner's router forwards a port to it.
-
-    Its examples are the likeliest entrances of `private_ways`, after a warning if those also serve local hosts.
-    """
-    entrances = _list_likeliest_entrances(facts, private_ways)
-    example = f", such as {' or '.join(entrances)}," if entrances else ""
-    advice = f"If your router forwards a port, name its entrance{example} in exposure.internet"
-    return "\n".join([*_warn_of_local_hosts(private_ways, entrances), advice])
-
-
-def _list_likeliest_entrances(facts: FactSet, ways: list[Way]) -> list[str]:
-    """Return those entrances of some network paths that a router most likely forwards to, as `exposure` entries."""
-    # An entrance is rated 1 if it seems meant for the internet, -1 if it seems private, and otherwise 0.
-    ratings = {name_entry(way): rate_entrance(facts, way.entrance) for way in ways}
-    best_rating = max([0, *ratings.values()])  # at least 0, so that one that seems private is never suggested
-    return sorted(entry for entry, rating in ratings.items() if rating == best_rating)
 
 
 def _warn_of_local_hosts(ways: list[Way], entrances: Collection[str]) -> Iterator[str]:

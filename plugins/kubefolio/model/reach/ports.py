@@ -49,6 +49,12 @@ def doubt(way: Way, reason: Missing) -> Way:
     return replace(way, zone="unknown", reason=reason, is_stated=False)
 
 
+def may_be_forwarded(way: Way) -> bool:
+    """Return whether a path only looks private. No object shows a forwarded port, but no router reaches a tailnet."""
+    is_on_tailnet = way.through == "tailnet" or (way.through, way.entrance) == ("class", tailscale.CLASS)
+    return way.zone == "network" and not (way.is_stated or is_on_tailnet)
+
+
 def restrict(way: Way, clients: Clients | None) -> Way:
     """Return a network path as an IP allow list limits it. Public ranges make it unknown: they may be a CDN's."""
     if way.zone in ("network", "inside") or clients in (None, "any"):

@@ -22,6 +22,7 @@ from kubefolio.model.reach.ports import (
     Ports,
     doubt,
     judge_addresses,
+    may_be_forwarded,
     restrict,
     widest,
 )
@@ -256,7 +257,8 @@ class RouteJudge:
 
     def _state_by_backend(self, way: Way, attachment: Attachment) -> Way:
         """Settle a path of unknown exposure by the `exposure` entry for its backend, such as `service/shop/web`."""
-        if way.zone != "unknown":
+        awaits_answer = may_be_forwarded(way) and not self._statements.is_complete
+        if way.zone != "unknown" and not awaits_answer:
             return way
         names = []
         for backend in attachment.rule.backends:

@@ -57,6 +57,7 @@ class Statements:
     def __init__(self, stated: StatedExposure | None) -> None:
         stated = stated or StatedExposure()
         self.lists_internet = stated.internet is not None
+        self.is_complete = stated.is_complete
         self.doubts_others = stated.others == "unknown"
         """Whether the entries are the ticks of a list, and so say nothing about a way in that came later."""
         self._internet = stated.internet

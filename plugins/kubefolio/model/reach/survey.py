@@ -24,12 +24,14 @@ from kubefolio.model.reach.ports import (
     doubt,
     list_declared_on_nodes,
     listens_on_nodes,
+    may_be_forwarded,
     widest,
 )
 from kubefolio.model.reach.routes import RouteJudge
 from kubefolio.model.reach.sharing import name_entrance
 from kubefolio.model.reach.split_hosts import index_passed_on, list_root_backends
-from kubefolio.model.reach.statements import Statements, list_names, name_entry
+from kubefolio.model.reach.statements import NOT_LISTED, Statements, list_names, name_entry
+from kubefolio.model.reach.suggestions import list_tailnet_entrances
 from kubefolio.model.reach.tunnels import Tunnel, find_port
 from kubefolio.model.reach.wiring import Wiring, place_of
 
@@ -127,7 +129,7 @@ class Survey:
     def locate_service(self, service: Service) -> Service:
         """Return a Service with its exposure and the paths that need no route to it, such as a LoadBalancer."""
         ways = self._service_ways[service]
-        zone = widest(way for way in ways if not way.is_entrance).zone
+        zone = widest(self._doubt_unanswered(way) for way in ways if not way.is_entrance).zone
         if not ways and self.tunnels.hidden and not self._has_stated_route(service):
             ways = [CLOSED]
         elif service.namespace in aws_load_balancer.list_namespaces_with_actions(self._facts):
@@ -165,15 +167,24 @@ class Survey:
         return self.statements.apply(self.statements.doubt_unlisted(self._ports.of_nodes), names)
 
     def _settle(self, way: Way) -> Way:
-        """Mark a non-public path `unknown` if a tunnel's rules weren't read, unless `exposure` says what's public."""
-        if not self.tunnels.hidden or way.is_stated or way.zone == "internet":
+        """Mark a non-public path `unknown` if a tunnel or a router may lead there, unless `exposure` rules that out."""
+        if way.is_stated or way.zone == "internet":
             return way
-        names = [name_entry(way), *list_names(way.through, way.entrance), *way.hosts]
+        if not self.tunnels.hidden:
+            return self._doubt_unanswered(way)
+        names = _list_entries(way)
         needs_entry = self.statements.doubts_others and way.through in GATEWAY_KINDS
         is_unanswered = needs_entry or not self.statements.settles_tunnels or self.statements.is_unsorted(names)
         if self.tunnels.lacks_answer or is_unanswered:
             return doubt(way, way.reason or self.tunnels.hidden)
         return way if way.zone == "unknown" else replace(way, is_stated=True, is_inferred=True)
+
+    def _doubt_unanswered(self, way: Way) -> Way:
+        """Return a path that only looks private as unknown, until the owner has answered for it."""
+        if not may_be_forwarded(way) or way.entrance in list_tailnet_entrances(self._facts):
+            return way
+        is_answered = self.statements.is_complete and not self.statements.is_unsorted(_list_entries(way))
+        return way if is_answered else doubt(way, NOT_LISTED)
 
     def _has_stated_route(self, service: Service) -> bool:
         attachments = self._wiring.leading_to.get(place_of(service), ())
@@ -255,6 +266,10 @@ class Survey:
             direct = doubt(direct, self.tunnels.hidden)
         stated = self.statements.apply(direct, names)
         return Way("internet") if self._wiring.has_tunnel(entrance) else stated
+
+
+def _list_entries(way: Way) -> list[str]:
+    return [name_entry(way), *list_names(way.through, way.entrance), *way.hosts]
 
 
 def _close(way: Way, backend: Backend, reason: Missing) -> Way:

@@ -9,6 +9,7 @@ from functools import partial
 from kubefolio.model.applications import Application
 from kubefolio.model.exposure import is_inferred, is_only_entrance
 from kubefolio.model.guesses import has_guessed_exposure
+from kubefolio.model.reach.ports import may_be_forwarded
 from kubefolio.model.status.health import NO_CLUSTER
 from kubefolio.model.verdict import NotKnown, Shown, Stated
 from kubefolio.privacy.aliases import ALIAS, is_hidden
@@ -44,7 +45,8 @@ def _write_note(page_data: PageData, application: Application) -> str:
     if is_only_entrance(application.ways):
         return tr("It is a gateway for other applications.")
     if application.zone == "network":
-        return tr("A port that a router forwards would not show here.")
+        rests_on_list = any(map(may_be_forwarded, application.ways))
+        return tr("Inferred from the owner's list of what's public.") if rests_on_list else ""
     if not page_data.has_cluster:
         return tr("As declared in Git.")
     if application.zone != "inside":
