@@ -20,8 +20,9 @@ SETTING = "backups: {backed_up: [media/data]}"
 
 
 def cluster(spec, phase="Completed"):
-    """Return a cluster with a claim in `shop` and in `media`, and a backup with enough snapshots for both."""
-    status = {"phase": phase, "completionTimestamp": "2026-11-20T03:00:00Z", "volumeSnapshotsCompleted": 2}
+    """Return a cluster with a claim in `shop` and in `media`, and a backup with a snapshot of each that it covers."""
+    snapshots = 1 if spec else 2
+    status = {"phase": phase, "completionTimestamp": "2026-11-20T03:00:00Z", "volumeSnapshotsCompleted": snapshots}
     objects = [thing("velero.io/v1", "Backup", "velero/nightly", spec, status=status)]
     for namespace in ("shop", "media"):
         objects.append(thing("v1", "PersistentVolume", f"/{namespace}", {"csi": {"driver": "ebs.csi.aws.com"}}))

@@ -77,6 +77,36 @@ def test_runs_that_never_began_keep_the_success_rate_from_being_met(skipped, tex
     assert (taken.text, taken.decide(lambda share: share > 0.99)) == (text, is_met)
 
 
+def schedule(name, cron, **status):
+    return thing("velero.io/v1", "Schedule", f"velero/{name}", {"schedule": cron}, status=status)
+
+
+@pytest.mark.parametrize(
+    ("skipped", "others", "is_met"),
+    [
+        ((), [], True),
+        ((), [schedule("new", "@hourly"), schedule("yearly", "@yearly", lastBackup=ago(days=200))], True),
+        ((5,), [], None),
+        ((5,), [schedule("weekly", "@weekly")], None),
+        ((), [schedule("stopped", "@daily", lastBackup=ago(days=4))], None),
+    ],
+    ids=["none", "none is due", "one night", "beside a slower schedule", "another schedule"],
+)
+def test_a_single_run_that_a_schedule_skipped_keeps_the_success_rate_from_being_met(skipped, others, is_met):
+    backups = [backup(days) for days in range(30) if days not in skipped]
+    taken = measure("backups.success_rate", schedule("nightly", "0 3 * * *"), *others, *backups)
+    assert taken.decide(lambda share: share > 0.99) is is_met
+
+
+@pytest.mark.parametrize(("days", "is_met"), [(2, None), (8, True)])
+def test_archiving_failures_of_a_deleted_database_count_for_a_week(tmp_path, days, is_met):
+    file = tmp_path / "history.jsonl"
+    objects = [database("a", "True"), database("b", "False", ago(days=days, hours=3))]
+    write_history(file, read_objects(objects, NOW - timedelta(days=days)))
+    taken = measure("databases.recovery_point", objects[0], past=read_history(file))
+    assert taken.decide(lambda minutes: minutes <= 5) is is_met
+
+
 def test_history_keeps_what_velero_has_deleted(tmp_path):
     file = tmp_path / "history.jsonl"
     write_history(file, read_objects([backup(0, "Failed"), backup(1), backup(2), restore(40), restore(2, "Failed")]))

@@ -25,6 +25,18 @@ def velero(snapshots=0, phase="Completed", **spec):
     return [thing("velero.io/v1", "Backup", "velero/nightly", {"storageLocation": "main", **spec}, status=status)]
 
 
+def next_run(snapshots):
+    status = {"phase": "Completed", "completionTimestamp": LATER, "csiVolumeSnapshotsCompleted": snapshots}
+    return [thing("velero.io/v1", "Backup", "velero/next", {"storageLocation": "main"}, status=status)]
+
+
+def released(time):
+    spec = {"csi": {"driver": EBS}, "claimRef": {"namespace": "shop", "name": "gone"}}
+    return [
+        thing("v1", "PersistentVolume", "/gone", spec, status={"phase": "Released", "lastPhaseTransitionTime": time})
+    ]
+
+
 def data_mover(url=None, phase="Completed"):
     source = {"sourceNamespace": "shop", "sourcePVC": "orders-1"}
     owners = [{"kind": "Backup", "name": "nightly"}]
@@ -156,6 +168,10 @@ CASES = {
     "claim beside an excluded one": (volume(EBS) + excluded(volume(EBS, "other")) + velero(1), OFF_CLUSTER),
     "driver without snapshots": (volume("efs.csi.aws.com") + velero(1), NONE),
     "spare snapshots of mixed drivers": (volume("disk.example.com") + volume(EBS, "other") + velero(3), NOT_KNOWN),
+    "snapshots of more claims than are left": (volume(EBS) + velero(2), NOT_KNOWN),
+    "claim that was deleted after the snapshot": (volume(EBS) + released(LATER) + velero(1), NOT_KNOWN),
+    "claim that was deleted long ago": (volume(EBS) + released("2026-01-01T00:00:00Z") + velero(1), OFF_CLUSTER),
+    "fewer snapshots in the next run": (volume(EBS) + volume(EBS, "other") + velero(2) + next_run(1), NOT_KNOWN),
     "snapshots by label": (volume(EBS) + velero(1, labelSelector={"matchLabels": {"a": "b"}}), NOT_KNOWN),
     "empty selector": (volume(EBS) + velero(1, labelSelector={}), OFF_CLUSTER),
     "snapshots by policy": (volume(EBS) + velero(1, resourcePolicy={"name": "skip"}), NOT_KNOWN),

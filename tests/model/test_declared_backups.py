@@ -72,6 +72,10 @@ def longhorn(group):
     return [thing("longhorn.io/v1beta2", "RecurringJob", "shop/nightly", {"task": "backup", "groups": [group]})]
 
 
+def kopiur(*sources):
+    return [thing("kopiur.home-operations.com/v1alpha1", "SnapshotPolicy", "shop/nightly", {"sources": list(sources)})]
+
+
 def k8up(**backup):
     return [thing("k8up.io/v1", "Schedule", "shop/nightly", {"backup": {"schedule": "@daily", **backup}})]
 
@@ -152,6 +156,10 @@ CASES = {
     "group of a claim": (shop(labels=IN_GROUP) + longhorn("planted"), 1),
     "group of a class": (shop("fast") + GROUP_CLASS + longhorn("planted"), 1),
     "left the default group": (shop(labels=IN_GROUP) + longhorn("default"), 0),
+    "kopiur's first source": (shop() + kopiur({"pvc": {"name": "orders"}}, {"nfs": {}}), 1),
+    "kopiur's second source": (shop() + kopiur({"pvc": {"name": "other"}}, {"pvc": {"name": "orders"}}), 0),
+    "kopiur's source after a share": (shop() + kopiur({"nfs": {}}, {"pvc": {"name": "orders"}}), 0),
+    "kopiur's selector": (shop() + kopiur({"nfs": {}}, {"pvcSelector": {}}), 1),
     "K8up's opt-out": (shop(annotations={"k8up.io/backup": "false"}) + k8up(), 0),
     "a selected claim's snapshot": (shop(labels=CHOSEN) + schedule(labelSelector=SELECTOR), 1),
     "no snapshot where files are meant": (

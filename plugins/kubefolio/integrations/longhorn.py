@@ -354,7 +354,7 @@ def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
             replica_nodes[replica.volume].append(replica.node)
     for name, volume in index_volumes(facts).items():
         nodes = replica_nodes[volume.name]
-        is_spread = len(nodes) >= volume.replicas > 1 and len(set(nodes)) > 1
+        is_spread = len(nodes) >= volume.replicas > 1 and len(set(nodes)) > 1 and not volume.is_faulted
         yield Redundancy("Longhorn", name, volume.replicas > 1, facts.longhorn_replicas.gap() or is_spread)
 
 
@@ -397,6 +397,7 @@ INTEGRATION = Integration(
             state="status.state",
             backup_target="spec.backupTargetName",
             robustness="status.robustness",
+            is_faulted=convert(lambda robustness: robustness == "faulted", "status.robustness", types=[str]),
             size_bytes=convert(_parse_size, "spec.size"),
             is_confined=convert(_is_confined, "spec.dataLocality", "spec.nodeSelector", "spec.diskSelector"),
         ),

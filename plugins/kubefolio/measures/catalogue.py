@@ -99,7 +99,7 @@ class Catalogue:
             *(upgrades.build_measures(past) if past else upgrades.MEASURES),
             *(delivery.MEASURES if is_default else delivery.build_measures(self.objectives, past)),
             *map(self._ask, shipped.MEASURES),
-            *databases.MEASURES,
+            *(databases.build_measures(past) if past else databases.MEASURES),
             *(recovery.build_measures(past) if past else recovery.MEASURES),
             *traffic.MEASURES,
         )

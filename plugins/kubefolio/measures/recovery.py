@@ -36,6 +36,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.data.backup_gaps import BackupGap, BackupTimeline, find_timeline
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.restores import recall_restores, record_restores
+from kubefolio.model.data.skipped_backups import count_skipped_backups, find_longest_pause
 from kubefolio.model.lookup import index_listed, spell_alone
 from kubefolio.support.language import tr
 
@@ -215,12 +216,18 @@ def _index_runs_by_age(record: Values, today: date) -> dict[int, Runs]:
     return {age: runs for age, runs in days.items() if runs and any(runs)}
 
 
-def _find_long_pauses(ages_in_days: Iterable[int], idle: timedelta) -> tuple[list[timedelta], timedelta]:
-    """Return the unusually long pauses between backups or since the last (`idle`), and the shortest usual pause."""
+def _find_long_pauses(
+    ages_in_days: Iterable[int], idle: timedelta, planned: timedelta | None
+) -> tuple[list[timedelta], timedelta]:
+    """Return the unusually long pauses between backups or since the last (`idle`), and the shortest usual pause.
+
+    `planned` is the longest pause that the schedules allow, if they're known.
+    """
     pauses = [timedelta(days=older - newer) for newer, older in pairwise(ages_in_days)] or [timedelta(days=1)]
     # A schedule may skip weekends, so a pause of up to three times the median is usual.
     usual = [pause for pause in pauses if pause <= _WEEKEND * median_high(pauses)]
-    return [pause for pause in (idle, *pauses) if pause > max(usual) + _LATE], min(usual)
+    longest = timedelta(days=ceil(planned / timedelta(days=1))) if planned else max(usual)
+    return [pause for pause in (idle, *pauses) if pause > longest + _LATE], min(*usual, longest)
 
 
 def _measure_success(recorded: Values | None, facts: FactSet) -> Windowed | Missing:
@@ -247,12 +254,16 @@ def _measure_success(recorded: Values | None, facts: FactSet) -> Windowed | Miss
 
     last_run_at = read_time(record, LAST_RUN_AT) or now - timedelta(days=min(runs_by_age))
     counted_ages = [age for age in runs_by_age if age <= (now.date() - counted_from.date()).days]
-    long_pauses, interval = _find_long_pauses(counted_ages, idle=now - last_run_at)
-    if not long_pauses:
+    long_pauses, interval = _find_long_pauses(counted_ages, now - last_run_at, find_longest_pause(facts))
+    skipped = count_skipped_backups(facts, window_start, now)
+    if not (long_pauses or skipped):
         return success
     # A run that never began leaves no Backup. The lower bound counts those and the unseen ones as failed.
-    most_skipped = max(ended_per_day) * sum(ceil(pause / interval) for pause in long_pauses)
-    qualifier = tr("with no backup for {time}", time=describe_minutes(max(long_pauses) / _MINUTE))
+    most_skipped = max(skipped, max(ended_per_day) * sum(ceil(pause / interval) for pause in long_pauses))
+    if long_pauses:
+        qualifier = tr("with no backup for {time}", time=describe_minutes(max(long_pauses) / _MINUTE))
+    else:
+        qualifier = tr("as some scheduled backups aren't listed")
     seen_share = min(1, covered / (success.age or _WINDOW))
     lowest_rate = rate * ended / (ended + most_skipped) * seen_share
     return replace(success, bounds=Bounds(lowest_rate, rate), qualifier=qualifier, form="range", range_qualifier="")
@@ -310,7 +321,7 @@ def build_measures(past: History) -> tuple[Measure, ...]:
             "backups.success_rate",
             "Velero backups completed, 30 days",
             "Share of Velero's backups that completed, of all that ended. Partial failures are failures, and so is a "
-            "backup that still runs after a day. A scheduled run that never began isn't counted.",
+            "backup that still runs after a day. If a scheduled run is missing, it's a range.",
             partial(_measure_success, recorded),
             "ratio",
             window=f"{DAYS}d",

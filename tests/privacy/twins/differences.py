@@ -137,7 +137,7 @@ ADDRESSES = {
         _vary,
         "public",
         {"store": "barn"},
-        {"store": "cellar", "robustness": "faulted", "primary": 2, "is_budget_stale": True},
+        {"store": "cellar", "robustness": "degraded", "primary": 2, "is_budget_stale": True},
     ),
 }
 """What's private even with `reference: publish`."""

@@ -136,9 +136,16 @@ def _backups_completed(month: Month, now: int) -> float:
 
 
 def _volumes_backed_up(month: Month, now: int) -> float:
-    completed = [backup for backup in month.list_backups(now) if backup.phase == "Completed"]
-    has_backup = any(month.is_kept(backup.start, backup.kept_min, now) for backup in completed)
-    return len(month.list_applications(now)) if has_backup else 0
+    """Return all volumes if the last run of some schedule completed, and is neither gone nor three runs late."""
+    last_runs = {
+        backup.schedule: backup for backup in month.list_backups(now) if backup.phase in ("Completed", "Failed")
+    }
+    for schedule in month.schedules:
+        last = last_runs.get(schedule.name)
+        is_kept = last and last.phase == "Completed" and month.is_kept(last.start, last.kept_min, now)
+        if is_kept and now - last.end <= 3 * schedule.starts.step + HOUR:
+            return len(month.list_applications(now))
+    return 0
 
 
 def _restore_age(month: Month, now: int) -> float:

@@ -1,6 +1,7 @@
 """Storage classes, volumes and their claims."""
 
 import re
+from datetime import datetime
 
 from kubefolio.integrations.kubernetes.locations import AttributesWire, FolderWire, find_location, read_attribute
 from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, NfsWire, TermWire
@@ -10,6 +11,7 @@ from kubefolio.integrations.shared.common import (
     Kind,
     is_true,
     parse_bytes,
+    parse_moment,
 )
 from kubefolio.integrations.shared.decode import Conversion, constant, convert
 from kubefolio.integrations.velero_schedules import EXCLUDE_LABEL
@@ -65,6 +67,14 @@ def _is_excluded(labels: dict[str, str] | None) -> bool:
     return (labels or {}).get(EXCLUDE_LABEL) == "true"
 
 
+def _read_released_from(phase: str | None, namespace: str | None) -> str:
+    return (namespace or "") if phase == "Released" else ""
+
+
+def _read_released_at(phase: str | None, changed_at: str | None) -> datetime | None:
+    return parse_moment(changed_at) if phase == "Released" else None
+
+
 def stored_bytes(path: str) -> Conversion:
     return convert(lambda amounts: parse_bytes(amounts or {}), path, types=[Amounts])
 
@@ -104,6 +114,8 @@ KINDS = (
         server=convert(_name_server, "spec.nfs", ATTRIBUTES),
         location=convert(find_location, "spec.nfs", "spec.hostPath", "spec.csi.driver", ATTRIBUTES, "spec.local"),
         longhorn_volume=convert(_read_longhorn_handle, "metadata.name", "spec.csi.driver", "spec.csi.volumeHandle"),
+        released_from=convert(_read_released_from, "status.phase", "spec.claimRef.namespace"),
+        released_at=convert(_read_released_at, "status.phase", "status.lastPhaseTransitionTime"),
         server_number=constant(value=0),
     ),
 )

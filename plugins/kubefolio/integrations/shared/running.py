@@ -9,6 +9,7 @@ from kubefolio.support.frozen import frozen
 
 HealthState = Literal[
     "node-down",
+    "volume-faulted",
     "crashing",
     "no-image",
     "cannot-start",

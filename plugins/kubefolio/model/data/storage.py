@@ -105,6 +105,13 @@ def date_backups(volumes: Iterable[Stored]) -> datetime | None:
     return min((volume.last_backup or volume.answer.copies[0].last for volume in copied), default=None)
 
 
+def list_faulted(claims: Iterable[VolumeClaim], facts: FactSet) -> list[VolumeClaim]:
+    """Return the claims whose volume has no usable replica. A working copy is made again, so it doesn't count."""
+    volumes = index_volumes(facts)
+    faulted = (claim for claim in claims if claim.volume in volumes and volumes[claim.volume].is_faulted)
+    return [claim for claim in faulted if claim.holds_own_data]
+
+
 def name_class(claim: VolumeClaim) -> str:
     """Return the storage class of a claim; empty for none, which charts write as `-`, and if Git doesn't tell it."""
     return "" if claim.storage_class in ("-", UNKNOWN_CLASS) else claim.storage_class

@@ -22,6 +22,7 @@ STARTING = (mark("Can't start"), mark("can't start"))
 _PARTLY_READY = (mark("Partly ready"), mark("is partly ready"))
 _WORDS: Mapping[str, tuple[str, str]] = {
     "node-down": (mark("Node down"), mark("has lost a node")),
+    "volume-faulted": (mark("Volume failed"), mark("has a volume that failed")),
     "crashing": (mark("Crashing"), mark("is crashing")),
     "no-image": PULLING,
     "cannot-start": STARTING,
@@ -39,6 +40,7 @@ _WORDS: Mapping[str, tuple[str, str]] = {
 """States with more exact words than those in `HEALTH`."""
 _EXPLANATIONS: Mapping[str, str] = {
     "run-failed": mark("Job: {name}"),
+    "volume-faulted": mark("Longhorn has no usable replica of {name}"),
     "dead-end": mark("Requests for the Service {name} reach no pod"),
     "waiting": mark("Argo CD waits for an object other than its pods"),
     "overdue": mark("{name} hasn't succeeded for several of its schedules"),

@@ -8,6 +8,7 @@ from kubefolio.facts.base import PENDING, Missing
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.facts.workloads import Stop
 from kubefolio.model.applications import Application
+from kubefolio.model.data.storage import list_faulted
 from kubefolio.model.reach.dead_ends import lacks_service
 from kubefolio.model.reach.ports import NO_ADDRESS
 from kubefolio.model.reference.certificates import EXPIRED, NOT_READY, NOT_RENEWED
@@ -45,6 +46,8 @@ def warn_of_outages(page_data: PageData, application: Application) -> Iterator[H
     """Yield why requests fail, or soon will, on the private site."""
     if not (page_data.site.is_private and application.is_local):
         return
+    for claim in list_faulted(application.claims, page_data.facts):
+        yield HeadedNote(tr("Volume failed"), tr("Longhorn has no usable replica of {name}", name=claim.name) + ".")
     yield from _warn_of_certificates(page_data, application)
     dead = list_dead_proxies(application, page_data.facts)
     if names := sorted({name for of_way in dead for name in of_way}):
@@ -85,7 +88,7 @@ def _warn_of_certificates(page_data: PageData, application: Application) -> Iter
 def _warn_of_replicas(page_data: PageData, application: Application) -> Iterator[HeadedNote]:
     """Yield a warning if Longhorn has lost or can't place replicas of the application's volumes."""
     volumes = {claim.name: page_data.storage.of(claim).longhorn for claim in application.claims}
-    if names := [name for name, volume in volumes.items() if volume and volume.robustness in ("degraded", "faulted")]:
+    if names := [name for name, volume in volumes.items() if volume and volume.robustness == "degraded"]:
         yield HeadedNote(
             tr("A volume lacks replicas"), tr("Longhorn has too few replicas of {names}.", names=", ".join(names))
         )

@@ -12,6 +12,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
 from kubefolio.measures.base import format_value
+from kubefolio.model.data.storage import list_faulted
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, relative
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import HeadedNote, describe_size
@@ -80,6 +81,8 @@ class StorageSection:
     gaps_label: str
     systems: tuple[HeadedNote, ...] = ()
     """Storage systems by name, with their health and usage."""
+    faulted: tuple[str, ...] = ()
+    """The claims whose volume has no usable replica."""
 
 
 def build_storage_section(page_data: PageData) -> StorageSection:
@@ -101,6 +104,7 @@ def build_storage_section(page_data: PageData) -> StorageSection:
         more_unprotected=len(unprotected[MAX_LISTED:]),
         gaps_label=page_data.site.gaps_label,
         systems=tuple(_list_systems(page_data)),
+        faulted=tuple(_name_faulted(page_data, claims)),
     )
 
 
@@ -150,6 +154,16 @@ def _list_systems(page_data: PageData) -> Iterator[HeadedNote]:
         yield HeadedNote(system.name, text)
 
 
+def _name_faulted(page_data: PageData, claims: Sequence[VolumeClaim]) -> list[str]:
+    faulted = list_faulted(claims, page_data.facts)
+    hidden = _find_hidden_claims(page_data) if faulted else set()
+    return [f"{claim.namespace}/{claim.name}" for claim in faulted if claim not in hidden]
+
+
+def _find_hidden_claims(page_data: PageData) -> set[VolumeClaim]:
+    return {claim for application in page_data.all_with_apart if application.is_hidden for claim in application.claims}
+
+
 def _list_backups(page_data: PageData) -> Iterator[BackupRow]:
     """Yield each backup tool, its number of volumes, and its last complete backup, the latest first."""
     times = defaultdict(list)
@@ -173,9 +187,7 @@ def _list_unprotected(page_data: PageData, claims: Sequence[VolumeClaim]) -> Ite
     for application in page_data.application_pages:
         for claim in application.claims:
             owners[claim.namespace, claim.name] = application.short_name
-    hidden = {
-        claim for application in page_data.all_with_apart if application.is_hidden for claim in application.claims
-    }
+    hidden = _find_hidden_claims(page_data)
     unprotected = [claim for claim in claims if claim.holds_own_data and page_data.storage.of(claim).stays_in_cluster]
     if unnamed := hidden.intersection(unprotected):
         count = trn("{count} volume", "{count} volumes", len(unnamed))
