@@ -88,7 +88,7 @@ def test_healthy_scenario_has_every_kind_of_fact() -> None:
     empty = {name for name, reading in readings(scenario("healthy")) if not reading.if_installed}
     assert empty - set(ROUTE_FIELDS) == {
         *("cluster_versions", "experimental_listener_sets"),
-        *("rollouts", "flux_helm_repositories", "flux_oci_repositories"),
+        *("rollouts", "flux_helm_repositories", "flux_oci_repositories", "flux_buckets"),
         *("flux_kustomizations", "retired_applications", "application_versions", "eks_target_group_bindings"),
     }
     assert isinstance(scenario("healthy").nodes, Reading)

@@ -11,6 +11,8 @@ from benchmarks.facts import read_objects
 from kubefolio.facts.factset import FactSet
 
 WORLDS = Path(__file__).parent / "worlds"
+EVERY_MONITOR = {f"{kind}Monitor{part}Selector": {} for kind in ("service", "pod") for part in ("", "Namespace")}
+"""The settings of a Prometheus that selects all monitors."""
 
 
 def read_world(name: str) -> FactSet:

@@ -17,7 +17,7 @@ from kubefolio.facts.selector import Requirement, Selector
 from kubefolio.facts.workloads import DisruptionBudget, Workload
 from kubefolio.model.security.policies import UNDECIDED
 from kubefolio.model.security.workload_security import Encryption, Isolation, Protection
-from tests.model.manifests import thing
+from tests.model.manifests import EVERY_MONITOR, thing
 from tests.scenarios import scenario, without
 from tests.scenarios.objects import U, found, owned_by, pod, workload
 
@@ -327,4 +327,5 @@ def test_a_monitor_looks_in_its_own_namespace_unless_it_names_others(
         thing("v1", "Service", f"shop/{app}", {"selector": {"app": app}}, labels={"app": app}) for app in ("web", "db")
     ]
     others = [monitor(each, app="other") for each in ("PodMonitor", "ServiceMonitor")]
+    others.append(thing("monitoring.coreos.com/v1", "Prometheus", "metrics/main", EVERY_MONITOR))
     assert Protection(read_objects([*services, *others, monitor(kind, **fields)])).is_scraped(WEB) is is_scraped

@@ -11,7 +11,7 @@ from kubefolio.facts.selector import Requirement, Selector, SelectorIndex
 from kubefolio.model.evictions import index_refusals
 from kubefolio.model.reach.dead_ends import check_service
 from kubefolio.model.security.workload_security import Protection
-from tests.model.manifests import deployment, service, thing
+from tests.model.manifests import EVERY_MONITOR, deployment, service, thing
 
 WORDS = st.sampled_from(["a", "b", ""])
 LABELS = st.dictionaries(WORDS, WORDS)
@@ -63,7 +63,7 @@ def list_objects(namespace, name):
 
 def count_calls(namespaces):
     objects = (each for number, namespace in enumerate(namespaces) for each in list_objects(namespace, f"shop{number}"))
-    facts = read_objects(objects)
+    facts = read_objects([*objects, thing("monitoring.coreos.com/v1", "Prometheus", "metrics/main", EVERY_MONITOR)])
     protection = Protection(facts)
     with cProfile.Profile() as profile:
         index_refusals(facts)

@@ -157,6 +157,7 @@ def _delivery() -> Fields:
         "projects": found(AppProject(U("argocd"), U("default"))),
         "flux_helm_repositories": found(),
         "flux_oci_repositories": found(),
+        "flux_buckets": found(),
         "flux_git_repositories": found(
             FluxSource(U("db"), U("db"), U("GitRepository"), U("https://github.com/fluxcd/flux2"))
         ),

@@ -51,7 +51,7 @@ from kubefolio.facts.storage import (
 )
 from kubefolio.facts.workloads import LimitRange
 from tests.scenarios.moments import NOW
-from tests.scenarios.objects import U, found
+from tests.scenarios.objects import U, found, scraper
 
 GIB = 1024**3
 YESTERDAY = NOW - timedelta(days=1)
@@ -87,6 +87,8 @@ def _security() -> dict[str, Reading[Any]]:
         "cluster_secret_stores": found(SecretStore(U("ClusterSecretStore"), U(""), U("cloud"))),
         "service_monitors": found(Monitor(U("ServiceMonitor"), U("web"), U("web"), web, False, ())),
         "pod_monitors": found(Monitor(U("PodMonitor"), U("db"), U("db"), Selector(((U("app"), U("db")),)), True, ())),
+        "prometheuses": found(scraper("ServiceMonitor")),
+        "prometheus_agents": found(scraper("PodMonitor")),
     }
 
 

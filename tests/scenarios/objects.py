@@ -10,6 +10,8 @@ from typing import Any
 from kubefolio.facts.base import Missing, Origin, Reading, SourceName, Untrusted
 from kubefolio.facts.cluster import CustomResourceDefinition, Node, Resources
 from kubefolio.facts.delivery import ApplicationSource, GitopsApplication, ManagedObject
+from kubefolio.facts.network import MonitorChoice, Scraper
+from kubefolio.facts.selector import Selector
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Container, Owner, Pod, Tracking, Workload, WorkloadKind
 from tests.scenarios.moments import LONG_AGO, NOW
@@ -173,3 +175,9 @@ def claim(namespace: str, name: str, requested: int | None = 10 * 1024**3) -> Vo
 def crd(plural: str, group: str) -> CustomResourceDefinition:
     """Return a custom resource definition."""
     return CustomResourceDefinition(U(f"{plural}.{group}"))
+
+
+def scraper(*kinds: str) -> Scraper:
+    """Return a Prometheus that selects all monitors of these kinds, and has jobs of its own."""
+    choices = tuple(MonitorChoice(U(kind), Selector(), Selector()) for kind in kinds)
+    return Scraper(U("web"), U("web"), has_own_jobs=True, choices=choices)

@@ -176,7 +176,7 @@ applications:
       - apiVersion: monitoring.coreos.com/v1
         kind: Prometheus
         metadata: {name: kube-prometheus-stack-prometheus}
-        spec: {replicas: 1, retention: 30d, version: v3.9.1}
+        spec: {replicas: 1, retention: 30d, version: v3.9.1, serviceMonitorSelector: {}, serviceMonitorNamespaceSelector: {}, podMonitorSelector: {}, podMonitorNamespaceSelector: {}}
       - apiVersion: monitoring.coreos.com/v1
         kind: Alertmanager
         metadata: {name: kube-prometheus-stack-alertmanager}

@@ -139,6 +139,7 @@ class Namespace(msgspec.Struct, frozen=True, omit_defaults=True):
     created_at: Public[datetime | None] = None
     team: Private[Untrusted] = Untrusted("")
     waypoint: Name[Untrusted | Missing] = NOT_RECORDED
+    labels: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
 
 
 class CustomResourceDefinition(msgspec.Struct, frozen=True):

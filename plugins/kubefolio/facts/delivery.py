@@ -100,6 +100,8 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     """The Secret with the key of SOPS, in its own namespace; empty if it names none, and in older snapshots."""
     variable_secrets: Private[tuple[Untrusted, ...]] = ()
     """The Secrets in `postBuild.substituteFrom` that aren't optional."""
+    is_unhydrated: Public[bool] = False
+    """Whether Argo CD's source hydrator has failed to render the newest commit, or is still at it."""
 
     @property
     def is_local(self) -> bool:
@@ -129,12 +131,14 @@ RUNNING_KINDS = frozenset({"Deployment", "StatefulSet", "DaemonSet", "Job", "Cro
 
 
 class FluxSource(Namespaced, frozen=True):
-    """A GitRepository, HelmRepository or OCIRepository."""
+    """A GitRepository, HelmRepository, OCIRepository or Bucket."""
 
     kind: Public[Untrusted]
     url: AliasedUrl[Untrusted]
     secret: Private[Untrusted] = Untrusted("")
     """The Secret that it signs in with; empty if it names none, and in older snapshots."""
+    fault: Public[Literal["", "failing", "suspended"]] = ""
+    """Why Flux fetches nothing new from it. Flux goes on applying what it fetched last."""
 
 
 class ApplicationSet(Namespaced, frozen=True):

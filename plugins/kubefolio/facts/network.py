@@ -266,7 +266,7 @@ class NetworkPolicy(Tracked, frozen=True):
 
 
 class Monitor(msgspec.Struct, frozen=True):
-    """A ServiceMonitor or PodMonitor. Whether a Prometheus selects it is unknown."""
+    """A ServiceMonitor or PodMonitor."""
 
     kind: Public[Untrusted]
     namespace: Name[Untrusted]
@@ -278,3 +278,26 @@ class Monitor(msgspec.Struct, frozen=True):
     """Empty for its own namespace."""
     release: Name[Untrusted | Missing] = NOT_RECORDED
     """Its `release` label, by which kube-prometheus-stack selects monitors."""
+    labels: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+    is_used: Public[bool | Missing | None] = None
+    """Whether a Prometheus selects it. Set for the public edition, which has no labels; None in older snapshots."""
+
+
+class MonitorChoice(msgspec.Struct, frozen=True):
+    """Which monitors of one kind a Prometheus selects."""
+
+    kind: Public[Untrusted]
+    selector: Public[Selector]
+    namespace_selector: Public[Selector | None]
+    """None for the namespace of that Prometheus."""
+
+
+class Scraper(Namespaced, frozen=True):
+    """A Prometheus or a PrometheusAgent."""
+
+    has_own_jobs: Public[bool]
+    """Whether it has scrape configuration in a Secret, which isn't read."""
+    choices: Private[tuple[MonitorChoice, ...]] = ()
+    """Without the kinds of which it selects none. Empty if it's scaled to zero."""
+    confines_monitors: Public[bool] = False
+    """Whether each monitor only finds targets in its own namespace, whichever it names."""

@@ -1,8 +1,8 @@
 """Argo CD: Applications, ApplicationSets and projects.
 
 An Application's status is ignored once it's an hour old, while its controller is down, and with `skip-reconcile`.
-Synced doesn't count while the comparison or the ApplicationSet fails, or if `ignoreDifferences` covers images. The
-ignore rules in `argocd-cm` aren't read, and neither is what `managedFieldsManagers` covers.
+Synced doesn't count while the comparison, the hydration or the ApplicationSet fails, or if `ignoreDifferences` covers
+images. The ignore rules in `argocd-cm` aren't read, and neither is what `managedFieldsManagers` covers.
 """
 
 import re
@@ -68,6 +68,7 @@ _IGNORED = Missing("Argo CD is told to ignore its images", "not-reported")
 _AROUND_IMAGE = re.compile(r"(^.spec|template(.spec)?|containers|image)[/\d\[\]?]*$")
 """The end of a path to an image, or to something that has one in it."""
 _FAILING_SET = Missing("its ApplicationSet has an error", "not-reported")
+_UNHYDRATED = Missing(mark("Argo CD hasn't been able to hydrate its latest commit"), "not-reported")
 
 
 class SourceWire(Wire):
@@ -162,6 +163,11 @@ def _read_last_sync(phase: str | None, conditions: list[str]) -> SyncResult:
     if "ComparisonError" in conditions:
         return "no-source"
     return _RESULTS.get(phase or "", "unreported")
+
+
+def _is_unhydrated(dry: _DrySourceWire | None, phase: str | None) -> bool:
+    """Return whether the hydrated branch lags behind. After a failure, each retry is `Hydrating` again."""
+    return dry is not None and phase in ("Failed", "Hydrating")
 
 
 def _is_skipped(annotation: str | None) -> bool:
@@ -263,6 +269,8 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
             yield _distrust(located, _NOT_COMPARED)
         elif (application.namespace, application.owner) in failing_sets:
             yield _keep_differences(located, _FAILING_SET)
+        elif application.is_unhydrated:
+            yield _keep_differences(located, _UNHYDRATED)
         elif application.ignores_images is True:
             yield replace(_keep_differences(located, _IGNORED), is_faulty=False)
         else:
@@ -394,6 +402,9 @@ INTEGRATION = Integration(
             decryption_secret=constant(""),
             variable_secrets=constant(()),
             ignores_images=convert(_ignores_images, "spec.ignoreDifferences"),
+            is_unhydrated=convert(
+                _is_unhydrated, "spec.sourceHydrator.drySource", "status.sourceHydrator.currentOperation.phase"
+            ),
         ),
         Kind(
             "application_sets",

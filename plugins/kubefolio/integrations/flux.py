@@ -1,8 +1,14 @@
-"""Flux: Kustomizations and HelmReleases, as the same type of fact as Argo CD's Applications."""
+"""Flux: Kustomizations and HelmReleases, as the same type of fact as Argo CD's Applications.
+
+Both stay Ready while Flux applies an old artifact, and while their controller is down. So Synced only counts while
+the source is fetched and the controllers run. A HelmRelease has its values from the Kustomization that applies it, so
+the same must be true of that.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from functools import partial
 
 import msgspec
 from msgspec.structs import replace
@@ -13,12 +19,14 @@ from kubefolio.facts.delivery import (
     REMOTE,
     ApplicationSource,
     Deployed,
+    FluxSource,
     GitopsApplication,
     ManagedObject,
     SyncResult,
 )
 from kubefolio.facts.details import StartSecret
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import seen
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import dotted, mappings, string
@@ -26,6 +34,7 @@ from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import KnownChart, Release
 from kubefolio.integrations.shared.common import ConditionWire, Kind, find_condition, opposite
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant, convert
+from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.integrations.shared.routes import NamedWire
 from kubefolio.integrations.shared.running import Delivery, HealthState
 from kubefolio.integrations.shared.safeguards import Safeguard
@@ -49,6 +58,20 @@ _STATES: Mapping[str, HealthState] = {
     "Suspended": "paused",
     "Degraded": "degraded",
 }
+_SOURCE_FIELDS = {
+    "GitRepository": "flux_git_repositories",
+    "HelmRepository": "flux_helm_repositories",
+    "OCIRepository": "flux_oci_repositories",
+    "Bucket": "flux_buckets",
+}
+_SOURCE_FAULTS = {
+    "failing": Missing(mark("Flux can't fetch its source"), "not-reported"),
+    "suspended": Missing(mark("its source is suspended"), "not-reported"),
+}
+_POSSIBLE_FAULT = Missing(mark("Flux isn't fetching a repository that its source may be made from"), "not-reported")
+_NO_SOURCE = Missing(mark("its source isn't among the objects that were read"), "not-reported")
+_SUSPENDED_PARENT = Missing(mark("the Kustomization that applies it is suspended"), "not-reported")
+_STOPPED = Missing(mark("one of Flux's controllers isn't running"), "not-reported")
 
 
 class ReleaseWire(Wire):
@@ -233,9 +256,24 @@ def _read_url(url: str | None) -> Text:
     return strip_credentials(url or "")
 
 
-def _source_kind(field: str, kind: str) -> Kind:
-    names = f"{_SOURCES}/v1 {_SOURCES}/v1beta2 {kind}"
-    return Kind(field, names, url=convert(_read_url, "spec.url"), secret="spec.secretRef.name")  # noqa: S106  # a path
+def _read_fault(conditions: Conditions | None, repository_type: str | None, suspended: bool | None) -> str:  # noqa: FBT001
+    if repository_type == "oci":  # such a HelmRepository is only an address, which Flux doesn't reconcile
+        return ""
+    if suspended:
+        return "suspended"
+    is_unready = find_condition(conditions, "Ready").status == "False"
+    has_failed = find_condition(conditions, "FetchFailed").status == "True"  # it stays during a retry
+    return "failing" if is_unready or has_failed else ""
+
+
+def _source_kind(kind: str) -> Kind:
+    return Kind(
+        _SOURCE_FIELDS[kind],
+        f"{_SOURCES}/v1 {_SOURCES}/v1beta2 {kind}",
+        url=convert(_read_url, "spec.url"),
+        secret="spec.secretRef.name",  # noqa: S106  # a path
+        fault=convert(_read_fault, "status.conditions", "spec.type", "spec.suspend"),
+    )
 
 
 class _VariablesWire(Wire):
@@ -257,19 +295,113 @@ def _list_default_keys(release: Release) -> Iterator[StartSecret]:
 
 def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
     """Yield each HelmRelease and Kustomization, with the address of its source if that was read."""
-    repositories = seen(facts.flux_git_repositories, facts.flux_helm_repositories, facts.flux_oci_repositories)
-    urls = {(source.kind, source.namespace, source.name): source.url for source in repositories}
     for application in seen(facts.flux_helm_releases, facts.flux_kustomizations):
         sources = application.sources
-        reference = application.source_object
-        if reference and (url := urls.get((reference.kind, reference.namespace, reference.name))):
-            sources = tuple(replace(source, repository=url) for source in sources)
+        origin = _find_source(application, facts)
+        if origin and origin.url:
+            sources = tuple(replace(source, repository=origin.url) for source in sources)
+        fault = _find_fault(application, facts) if application.automated else None
+        doubt = fault
+        sync = application.sync
+        if sync == "Synced" and (doubt := fault or _find_unread_source(application, facts)):
+            sync = Text("Unknown")
         yield Delivery(
-            application=replace(application, sources=sources),
+            application=replace(application, sources=sources, sync=sync),
             state=_find_state(application),
             watches_health=False,
-            not_compared=Missing(_explain_unknown_sync(application), "not-reported"),
+            not_compared=doubt or Missing(_explain_unknown_sync(application), "not-reported"),
+            is_faulty=fault is not None,
         )
+
+
+def _find_fault(application: GitopsApplication, facts: FactSet) -> Missing | None:
+    """Return why a new commit wouldn't reach a Kustomization or a HelmRelease; None if nothing is seen to stop it."""
+    source = _find_source(application, facts)
+    if source and source.fault:
+        return _SOURCE_FAULTS[source.fault]
+    is_generated = application.source_object and application.source_object.kind == "ExternalArtifact"
+    if is_generated and any(repository.fault for repository in seen(facts.flux_git_repositories)):
+        return _POSSIBLE_FAULT
+    if application.kind in _list_unreconciled_kinds(facts):
+        return _STOPPED
+    if parent := _find_parent(application, facts):
+        return _find_fault(parent, facts) if parent.automated else _SUSPENDED_PARENT
+    return None
+
+
+def _find_unread_source(application: GitopsApplication, facts: FactSet) -> Missing | None:
+    """Return why we can't see whether Flux fetches the source of an application, or of its parent."""
+    reference = application.source_object
+    if reference and reference.kind in _SOURCE_FIELDS and not _find_source(application, facts):
+        reading = getattr(facts, _SOURCE_FIELDS[reference.kind])
+        if gap := find_gap(reading, namespace=reference.namespace, tolerate=NEWER_KINDS):
+            return gap
+        if not isinstance(reading.value, Missing):  # a dump doesn't tell a kind that was left out from an empty one
+            return _NO_SOURCE
+    parent = _find_parent(application, facts)
+    return _find_unread_source(parent, facts) if parent else None
+
+
+def _find_source(application: GitopsApplication, facts: FactSet) -> FluxSource | None:
+    reference = application.source_object
+    return _index_sources(facts).get((reference.kind, reference.namespace, reference.name)) if reference else None
+
+
+def list_sources(facts: FactSet) -> tuple[FluxSource, ...]:
+    """Return Flux's sources of all kinds, as far as they were read."""
+    return seen(*pick(facts, _SOURCE_FIELDS.values()))
+
+
+@once
+def _index_sources(facts: FactSet) -> Mapping[tuple[str, str, str], FluxSource]:
+    return {(source.kind, source.namespace, source.name): source for source in list_sources(facts)}
+
+
+def _find_parent(application: GitopsApplication, facts: FactSet) -> GitopsApplication | None:
+    """Return the Kustomization that applies a HelmRelease."""
+    if application.kind != "HelmRelease":
+        return None
+    return _index_parents(facts).get((application.namespace, application.name))
+
+
+@once
+def _index_parents(facts: FactSet) -> Mapping[tuple[str, str], GitopsApplication]:
+    parents: dict[tuple[str, str], GitopsApplication] = {}
+    for kustomization in seen(facts.flux_kustomizations):
+        for child in kustomization.objects:
+            if child.kind == "HelmRelease" and kustomization.is_local:
+                parents[child.namespace, child.name] = kustomization
+    return parents
+
+
+def _list_controllers(name: str, facts: FactSet) -> Iterator[tuple[str, str, str]]:
+    """Yield the Deployments of one of Flux's controllers, with its shards."""
+    for workload in seen(facts.deployments):
+        if ("app", name) in workload.labels or workload.runs(f"fluxcd/{name}"):
+            yield workload.kind, workload.namespace, workload.name
+
+
+_FETCHERS = Recogniser("source-fetcher", partial(_list_controllers, "source-controller"))
+_RECONCILERS = {
+    "Kustomization": Recogniser("manifest-applier", partial(_list_controllers, "kustomize-controller")),
+    "HelmRelease": Recogniser("chart-installer", partial(_list_controllers, "helm-controller")),
+}
+RECOGNISERS = (_FETCHERS, *_RECONCILERS.values())
+
+
+@once
+def _list_unreconciled_kinds(facts: FactSet) -> frozenset[str]:
+    if _is_down(_FETCHERS, facts):
+        return frozenset(_RECONCILERS)
+    return frozenset(kind for kind, controller in _RECONCILERS.items() if _is_down(controller, facts))
+
+
+def _is_down(controller: Recogniser, facts: FactSet) -> bool:
+    """Return whether a controller is scaled to zero, or one of its shards has no ready pod."""
+    keys = controller.find(facts)
+    shards = [each for each in seen(facts.deployments) if (each.kind, each.namespace, each.name) in keys]
+    wanted = [shard for shard in shards if shard.desired] or shards
+    return not all(shard.ready for shard in wanted)
 
 
 def _find_state(application: GitopsApplication) -> HealthState | None:
@@ -294,6 +426,7 @@ FLUX: dict[str, str | Conversion] = {
     "compared_at": constant(None),
     "ignores_images": constant(NOT_RECORDED),
     "ignores_fields": constant(NOT_RECORDED),
+    "is_unhydrated": constant(value=False),
     "last_sync": convert(_read_last_sync, "status.conditions"),
     "health": convert(health, "status.conditions", "spec.suspend"),
     "sync_wave": constant(0),
@@ -312,14 +445,12 @@ def _list_safeguards(facts: FactSet) -> Iterator[Safeguard]:
 
 INTEGRATION = Integration(
     name="Flux",
-    understood="Kustomizations and HelmReleases with their inventory, history, drift detection and repository.",
+    understood="Kustomizations and HelmReleases with their inventory, history, drift detection and source.",
     list_deliveries=list_deliveries,
     safeguard_fields={"decryption": "flux_kustomizations"},
     list_safeguards=_list_safeguards,
     kinds=(
-        _source_kind("flux_git_repositories", "GitRepository"),
-        _source_kind("flux_helm_repositories", "HelmRepository"),
-        _source_kind("flux_oci_repositories", "OCIRepository"),
+        *map(_source_kind, _SOURCE_FIELDS),
         Kind(
             "flux_kustomizations",
             "kustomize.toolkit.fluxcd.io/v1 kustomize.toolkit.fluxcd.io/v1beta2 Kustomization",

@@ -17,6 +17,7 @@ from kubefolio.model.failure.record import record_forecast
 from kubefolio.model.grouping.idle_claims import record_idle_claims
 from kubefolio.model.grouping.lineage import record_groups
 from kubefolio.model.roles import list_roles
+from kubefolio.model.security.monitors import record_monitors
 from kubefolio.model.zones import is_answered, locate
 
 
@@ -39,6 +40,7 @@ def conclude(facts: FactSet, *, shows_gaps: bool) -> Conclusions:
     with_forecast = record_forecast(located, shows_gaps=shows_gaps)  # labels decide where a pod can move
     concluded = record_owners(with_forecast)  # only its name may tie a PVC to a database
     concluded = record_idle_claims(concluded)  # only its pod template ties a stopped workload to a PVC
+    concluded = record_monitors(concluded)  # labels decide which monitors a Prometheus selects
     concluded = match_nodes(concluded)  # a metric may call a node by its host name
     roles = located.roles or list_roles(located)  # such as DNS or tunnel; a public snapshot has them already
     for step in (grouped, with_forecast):

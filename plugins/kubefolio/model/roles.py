@@ -7,12 +7,12 @@ from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.members import MemberKey
 from kubefolio.facts.recognised import RoleHolders
-from kubefolio.integrations import argocd, istio
+from kubefolio.integrations import argocd, flux, istio
 from kubefolio.model import cni, exposure, makers, ownership, system_namespaces
 from kubefolio.model.dependencies import edges
 from kubefolio.model.failure import losses, needs, replicas
 
-_MODULES = (ownership, makers, argocd, cni, istio, exposure, edges, losses, needs, replicas, system_namespaces)
+_MODULES = (ownership, makers, argocd, flux, cni, istio, exposure, edges, losses, needs, replicas, system_namespaces)
 
 
 def list_roles(facts: FactSet) -> tuple[RoleHolders, ...]:

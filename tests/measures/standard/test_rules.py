@@ -20,7 +20,7 @@ from kubefolio.measures.standard.rules import RULES, Finding
 from kubefolio.measures.standard.score import Scorer, build_measures, score_all
 from kubefolio.measures.standard.settings import Standard, Thresholds
 from tests.scenarios import scenario, without
-from tests.scenarios.objects import U, application, container, found, managed, resources, workload
+from tests.scenarios.objects import U, application, container, found, managed, resources, scraper, workload
 
 GIB = 1024**3
 LABELS = ((U("app"), U("web")),)
@@ -46,6 +46,7 @@ def world(one: Workload | None = None, objects: Any = OBJECTS, **fields: Any) ->
         "argocd_applications": found(application("web", objects)),
         "deployments": found(one or deployment()),
         "daemon_sets": found(CILIUM),
+        "prometheuses": found(scraper("ServiceMonitor", "PodMonitor")),
     }
     return msgspec.structs.replace(scenario("empty"), **plain | fields)
 

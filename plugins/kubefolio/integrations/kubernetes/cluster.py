@@ -208,6 +208,7 @@ KINDS = (
         cluster=convert(identity, "metadata.name", "metadata.uid"),
         created_at="metadata.creationTimestamp",
         waypoint=label("istio.io/use-waypoint"),
+        labels=LABELS,
     ),
     Kind(
         "custom_resource_definitions",

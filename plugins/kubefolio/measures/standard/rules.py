@@ -8,10 +8,11 @@ from kubefolio.facts.base import Cause, Missing, attempt, need
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, check_read
-from kubefolio.facts.network import Route, Service
+from kubefolio.facts.network import Monitor, Route, Service
 from kubefolio.facts.workloads import Container, Workload
 from kubefolio.measures.standard.settings import Thresholds
 from kubefolio.model.applications import Application
+from kubefolio.model.security.monitors import find_missing_labels
 from kubefolio.model.security.pod_groups import list_pod_groups
 from kubefolio.model.security.workload_security import Protection
 from kubefolio.model.system_namespaces import name_of_default_namespace
@@ -272,7 +273,16 @@ def check_metrics(subject: Subject) -> Finding:
         return PASS
     for is_scraped in answers:
         need(is_scraped)
-    return judge([_shorten(str(service.name) for service in services)], services, NO_SERVICE)
+    ignored = [monitor for service in services for monitor in subject.context.protection.monitors(service)]
+    failing = [_describe_ignored(monitor, subject.context.facts) for monitor in ignored]
+    return judge(failing or [_shorten(str(service.name) for service in services)], services, NO_SERVICE)
+
+
+def _describe_ignored(monitor: Monitor, facts: FactSet) -> str:
+    name = f"{monitor.kind} {monitor.name}"
+    if labels := find_missing_labels(monitor, facts):
+        return tr("{name} (Prometheus only selects it with {labels})", name=name, labels=", ".join(labels))
+    return tr("{name} (no Prometheus selects it)", name=name)
 
 
 def check_host(subject: Subject) -> Finding:
@@ -398,8 +408,8 @@ RULES: tuple[Rule, ...] = (
         id="metrics",
         title="Metrics",
         why="Without metrics, you can't get alerts, or find out when a problem began.",
-        checked="A ServiceMonitor or PodMonitor selects at least one of its long-running workloads, or the annotation "
-        "prometheus.io/scrape is true. Whether a Prometheus selects the monitor isn't checked.",
+        checked="Prometheus selects a ServiceMonitor or PodMonitor for one of its long-running workloads. The "
+        "annotation prometheus.io/scrape counts too, unless the Prometheus operator would ignore it.",
         fix="With the Prometheus operator, add a ServiceMonitor or PodMonitor for the port that serves metrics. "
         "If the application has no metrics, add an exporter or exempt it.",
         check=check_metrics,

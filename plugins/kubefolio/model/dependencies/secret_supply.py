@@ -18,6 +18,7 @@ from kubefolio.facts.gaps import find_gap
 from kubefolio.facts.merge import seen
 from kubefolio.facts.rendered import Rendered
 from kubefolio.facts.security import SecretSource, SecretStore
+from kubefolio.integrations.flux import list_sources
 from kubefolio.integrations.secret_servers import SERVER_SOFTWARE, is_server_image
 from kubefolio.integrations.shared.mentions import list_services_meant
 from kubefolio.model.applications import Application
@@ -281,7 +282,7 @@ def list_live_flux_secrets(facts: FactSet) -> Iterator[tuple[Key, StartSecret]]:
             yield (unit.kind, unit.namespace, unit.name), secret
         for name in unit.variable_secrets:
             yield (unit.kind, unit.namespace, unit.name), StartSecret(unit.namespace, name, "variables")
-    for source in seen(facts.flux_git_repositories, facts.flux_oci_repositories, facts.flux_helm_repositories):
+    for source in list_sources(facts):
         if source.secret:
             yield (source.kind, source.namespace, source.name), StartSecret(source.namespace, source.secret, "source")
 

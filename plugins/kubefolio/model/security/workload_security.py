@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any, Literal
 
-from kubefolio.facts.base import Missing, NotReadError
+from kubefolio.facts.base import Missing, NotReadError, need
 from kubefolio.facts.cluster import Namespace
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import check_complete
@@ -19,6 +19,7 @@ from kubefolio.facts.selector import Selector, SelectorIndex
 from kubefolio.facts.workloads import DisruptionBudget, LimitRange, Quota, Workload
 from kubefolio.model.evictions import index_budgets
 from kubefolio.model.security.mesh import Encryption, Meshes
+from kubefolio.model.security.monitors import judge_annotation, judge_monitor
 from kubefolio.model.security.pod_groups import list_running_pods
 from kubefolio.model.security.policies import (
     Isolation,
@@ -94,21 +95,33 @@ class Protection:
 
         Without the Prometheus operator, nothing in the cluster says so, except an annotation.
         """
-        if self._is_target("pod_monitors", workload):
+        answers = [judge_monitor(monitor, self._facts) for monitor in self.monitors(workload)]
+        if workload.scraped or any(service.scraped for service in self._list_services(workload)):
+            answers.append(judge_annotation(self._facts))
+        if True in answers:
             return True
         self._check_read("services", workload.namespace)
-        for service in self._services.find(workload.labels, workload.namespace):
-            if self._is_target("service_monitors", service):
-                return True
         check_complete(self._facts.service_monitors, self._facts.pod_monitors)
-        if find_missing(self._facts.service_monitors, self._facts.pod_monitors):
+        for answer in answers:
+            need(answer)
+        if not answers and find_missing(self._facts.service_monitors, self._facts.pod_monitors):
             raise NotReadError(NO_OPERATOR)
         return False
 
-    def _is_target(self, field: str, target: Workload | Service) -> bool:
+    def monitors(self, workload: Workload) -> list[Monitor]:
+        """Return the monitors that are seen to select a workload or its Services, whether or not anything uses them."""
+        monitors = list(self._find_monitors("pod_monitors", workload))
+        for service in self._list_services(workload):
+            monitors += self._find_monitors("service_monitors", service)
+        return monitors
+
+    def _list_services(self, workload: Workload) -> Iterator[Service]:
+        return self._services.find(workload.labels, workload.namespace)
+
+    def _find_monitors(self, field: str, target: Workload | Service) -> Iterator[Monitor]:
         if field not in self._monitors:
             self._monitors[field] = SelectorIndex(_list_targets(seen(getattr(self._facts, field))))
-        return target.scraped or any(self._monitors[field].find(target.labels, target.namespace, "*"))
+        return self._monitors[field].find(target.labels, target.namespace, "*")
 
     def _check_read(self, field: str, namespace: str) -> None:
         if gap := getattr(self._facts, field).gap(namespace):
@@ -128,7 +141,7 @@ class Protection:
 
     @cached_property
     def _services(self) -> SelectorIndex[Service]:
-        return index_template_selectors(self._facts.services.if_installed)
+        return index_template_selectors(seen(self._facts.services))
 
     @cached_property
     def _policies(self) -> SelectorIndex[NetworkRule]:

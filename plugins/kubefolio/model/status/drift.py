@@ -5,11 +5,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.delivery import ApplicationSet, GitopsApplication
+from kubefolio.facts.delivery import ApplicationSet, FluxSource, GitopsApplication
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import find_gap, pick
 from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import APPLICATION_FIELDS, seen
+from kubefolio.integrations.flux import list_sources
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.model.declared import Declared
 from kubefolio.model.draft import Draft
@@ -106,6 +107,11 @@ def list_uncompared(facts: FactSet) -> dict[Missing, list[GitopsApplication]]:
 def list_generators(facts: FactSet) -> Sequence[ApplicationSet]:
     """Return the cluster's ApplicationSets."""
     return seen(facts.application_sets)
+
+
+def list_failing_sources(facts: FactSet) -> list[FluxSource]:
+    """Return the sources that Flux tries to fetch, and can't."""
+    return [source for source in list_sources(facts) if source.fault == "failing"]
 
 
 def _runs_unseen_image(draft: Draft, gitops: GitopsApplication) -> bool:

@@ -18,7 +18,7 @@ from kubefolio.facts.workloads import Workload
 from kubefolio.model.applications import Application
 from kubefolio.model.declared import list_unread
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
-from kubefolio.model.status.drift import list_generators, list_uncompared
+from kubefolio.model.status.drift import list_failing_sources, list_generators, list_uncompared
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.drift import Difference, list_differences
 from kubefolio.rendering.components.encode import format_day, sentence
@@ -150,6 +150,9 @@ def list_faults(facts: FactSet) -> Iterator[NameList]:
     """Yield what keeps a controller from comparing applications with Git."""
     failing = [generator.name for generator in list_generators(facts) if generator.has_error is True]
     yield from _list_names(tr("ApplicationSets with an error"), failing)
+    if facts.edition == "private":  # a source may be that of a hidden application
+        sources = [f"{source.kind} {source.namespace}/{source.name}" for source in list_failing_sources(facts)]
+        yield from _list_names(tr("Sources that Flux can't fetch"), sources)
     for reason, applications in list_uncompared(facts).items():
         names = [application.name for application in applications if not is_hidden(application.destination_namespace)]
         yield from _list_names(tr("Not compared: {reason}", reason=tr_known(reason.missing)), names)
