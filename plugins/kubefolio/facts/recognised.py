@@ -12,6 +12,8 @@ Role = Literal[
     "manual",
     "maybe-manual",
     "manual-object",
+    "missing-object",
+    "waiting-balancer",
     "operator",
     "gitops-controller",
     "source-fetcher",

@@ -233,6 +233,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """One for each of `environments`; none in older snapshots and in the public edition."""
     is_applied_by_hand: Public[bool] = False
     """True if the owner says so, with the `applied_by_hand` option."""
+    skips_policies: Public[bool] = False
+    """True if it tells the network plugin not to enforce network policies, as with Cilium's audit mode."""
 
     @property
     def cluster(self) -> object:

@@ -46,6 +46,8 @@ class Tracking(msgspec.Struct, frozen=True, omit_defaults=True):
     """As `namespace/name`."""
     helm_release: Name[Untrusted] = Untrusted("")
     """As `namespace/name`."""
+    flux_resource_set: Name[Untrusted] = Untrusted("")
+    """A ResourceSet of Flux Operator, as `namespace/name`."""
     version: Name[Untrusted] = Untrusted("")
     made_by: Public[str] = ""
     """What a label says created it, in the words of `integrations.maker_labels`."""
@@ -109,7 +111,10 @@ class Workload(Tracked, frozen=True):
     last_change: Public[ObjectChange | None] = None
     """Apart from its status and its number of pods."""
     enforces_policies: Public[bool | None] = False
-    """The argument `--enable-network-policy`, as of the Amazon VPC CNI's agent; None if its value isn't known."""
+    """The argument `--enable-network-policy`, as of the Amazon VPC CNI's agent.
+
+    None if its value isn't known, or if an argument tells Cilium to let everything through.
+    """
     team: Private[Untrusted] = Untrusted("")
     suspended: Public[bool | Missing] = NOT_RECORDED
     host_access: Public[tuple[str, ...] | Missing] = NOT_RECORDED

@@ -1,15 +1,17 @@
-"""Cilium's network policies, and the addresses that it announces."""
+"""Cilium's network policies, whether it enforces them, and the addresses that it announces."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import chain
 
 import msgspec
 
 from kubefolio.facts.security import CiliumRule
 from kubefolio.facts.selector import Requirement, Selector
+from kubefolio.facts.values import Body, dotted, mapping, string
 from kubefolio.integrations.istio import HBONE_PORT
+from kubefolio.integrations.shared.arguments import Program, list_flags, read_variables
 from kubefolio.integrations.shared.base import Integration
-from kubefolio.integrations.shared.charts import ChartClass, KnownChart
+from kubefolio.integrations.shared.charts import ChartClass, KnownChart, Release
 from kubefolio.integrations.shared.common import ConditionWire, Kind, SelectorWire, condition, selector
 from kubefolio.integrations.shared.decode import Text, Wire, convert
 
@@ -192,12 +194,41 @@ def _needs_lease(balancer_class: str | None, conditions: list[ConditionWire] | N
     return None if is_from_cilium else False
 
 
+def _skips_policies(settings: Mapping[str, object]) -> bool:
+    """Return whether the agent's settings let all traffic through, as its audit mode does."""
+    is_auditing = string(settings.get("policy-audit-mode")).lower() not in ("", "false", "f", "0")
+    return is_auditing or string(settings.get("enable-policy")) == "never"
+
+
+def is_started_without_policies(container: Program) -> bool:
+    """Return whether a container's flags or variables tell Cilium to let all traffic through."""
+    if b"-policy" not in bytes(container.args) and b"CILIUM_" not in bytes(container.env):
+        return False  # decoding every container would be slow
+    variables = read_variables(container).items()
+    settings = {name.removeprefix("CILIUM_").lower().replace("_", "-"): value for name, value in variables}
+    return _skips_policies(settings | dict(list_flags(container)))
+
+
+def is_configured_without_policies(manifest: Body) -> bool:
+    """Return whether a manifest is Cilium's ConfigMap, and tells it to let all traffic through."""
+    is_config = manifest.get("kind") == "ConfigMap" and dotted(manifest, "metadata.name") == "cilium-config"
+    return is_config and _skips_policies(mapping(manifest.get("data")))
+
+
+def _is_released_without_policies(release: Release) -> bool:
+    settings = {
+        "policy-audit-mode": release.read("policyAuditMode"),
+        "enable-policy": release.read("policyEnforcementMode"),
+    }
+    return _skips_policies({**settings, **mapping(release.values.get("extraConfig"))})
+
+
 NEEDS_LEASE = convert(_needs_lease, "spec.loadBalancerClass", "status.conditions")
 CILIUM = {"rules": convert(cilium_rules, "spec", "specs", "metadata.namespace"), "valid": condition("Valid")}
 
 INTEGRATION = Integration(
     name="Cilium",
-    understood="Whether a policy for pods denies by default or allows all traffic.",
+    understood="Whether a policy for pods denies by default or allows all traffic, and whether audit mode is on.",
     kinds=(
         Kind("cilium_policies", "cilium.io/v2 CiliumNetworkPolicy", **CILIUM),
         Kind("cilium_clusterwide_policies", "cilium.io/v2 CiliumClusterwideNetworkPolicy", **CILIUM),
@@ -207,6 +238,7 @@ INTEGRATION = Integration(
             name="cilium",
             list_proxy_classes=ChartClass(usual_name="cilium", default_at=("ingressController.default",)),
             services={"hubble": "hubble"},
+            skips_policies=_is_released_without_policies,
         ),
     ),
 )

@@ -91,7 +91,8 @@ class NetworkPlugin:
     def enforces_policies(self) -> bool | None:
         """Return whether something enforces network policies; None if unknown."""
         if _ENFORCING.find(self._facts):
-            return True
+            # Git may be ahead of the cluster, or describe another one.
+            return None if any(each.skips_policies for each in seen(self._facts.declared_applications)) else True
         has_plain_network = bool(_PLAIN.find(self._facts))
         if K3S_NO_POLICIES not in self._marks:
             if K3S_POLICIES in self._marks:
@@ -113,7 +114,9 @@ def _runs(daemon_set: Workload, *images: str) -> bool:
 
 
 def _enforces(daemon_set: Workload) -> bool:
-    return bool(daemon_set.enforces_policies) or daemon_set.name in OWN_NETWORKS or _runs(daemon_set, *ENFORCERS)
+    if daemon_set.enforces_policies is None:
+        return False
+    return daemon_set.enforces_policies or daemon_set.name in OWN_NETWORKS or _runs(daemon_set, *ENFORCERS)
 
 
 def _may_enforce(daemon_set: Workload) -> bool:

@@ -64,6 +64,8 @@ def judge_maker(facts: FactSet, item: Tracked) -> Maker:
     is_marked_by_operator = _name_marking_operator(item) and not is_applied
     if item.owner or is_hook or is_marked_by_operator:
         return "operator"
+    if marks.flux_resource_set:  # a chart or another ResourceSet from Git may have made that one
+        return "unknown"
     is_from_installer = marks.helm_release or manager.startswith(_SERVERS_FOLDER)
     if is_applied or is_from_installer or _INSTALLERS.search(marks.managed_by):
         return "person"

@@ -1,7 +1,8 @@
 """Find out which GitOps controller manages an object.
 
 Argo CD lists an Application's objects in its status, and annotates each one with a tracking ID. Flux lists them in the
-inventory of a Kustomization, and labels them.
+inventory of a Kustomization, and labels them. What a ResourceSet of Flux Operator generates is managed by whatever
+applies that ResourceSet.
 
 Workloads from the owner's files in k3s' `manifests` folder are unmanaged, and not the distribution's.
 """
@@ -104,6 +105,8 @@ class Register:
 
         Flux's labels don't count if its inventory disagrees. Argo CD also lists leftovers, and copies of its objects.
         """
+        if generator := self._find_by_resource_set(item):
+            return generator
         owner = self.owner_of(kind, item)
         doubt = self._doubts.get((kind, item.namespace, item.name))
         is_copy = doubt == "uncompared" and item.tracking.argocd_id and not self._find_by_tracking_id(kind, item)
@@ -123,6 +126,14 @@ class Register:
             return True
         owners = ((item.owner.kind, namespace, item.owner.name) for namespace in (item.namespace, ""))
         return any(owner in self.listed and self._doubts[owner] != "leftover" for owner in owners)
+
+    def _find_by_resource_set(self, item: Tracked) -> GitopsApplication | None:
+        """Return the Argo CD or Flux object that applies the ResourceSet which generated an object."""
+        if not item.tracking.flux_resource_set:
+            return None
+        namespace, _, name = item.tracking.flux_resource_set.partition("/")
+        key = ("ResourceSet", namespace, name)
+        return None if self._doubts.get(key) == "leftover" else self.listed.get(key)
 
     def _find_by_tracking_id(self, kind: str, item: Tracked) -> GitopsApplication | None:
         """Return the Application that an Argo CD tracking ID names: `<app>:<group>/<kind>:<namespace>/<name>`."""

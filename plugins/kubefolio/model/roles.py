@@ -11,8 +11,24 @@ from kubefolio.integrations import argocd, flux, istio
 from kubefolio.model import cni, exposure, makers, ownership, system_namespaces
 from kubefolio.model.dependencies import edges
 from kubefolio.model.failure import losses, needs, replicas
+from kubefolio.model.status import missing_objects, progressing
 
-_MODULES = (ownership, makers, argocd, flux, cni, istio, exposure, edges, losses, needs, replicas, system_namespaces)
+_MODULES = (
+    ownership,
+    makers,
+    argocd,
+    flux,
+    cni,
+    istio,
+    exposure,
+    edges,
+    losses,
+    needs,
+    replicas,
+    system_namespaces,
+    missing_objects,
+    progressing,
+)
 
 
 def list_roles(facts: FactSet) -> tuple[RoleHolders, ...]:

@@ -29,7 +29,7 @@ _BLANKS: dict[type, dict[str, object]] = {
     Database: dict.fromkeys(
         ("last_backup_at", "last_archive_at", "last_snapshot_at", "recoverable_since", "wal_archiving"), None
     ),
-    DeclaredApplication: {"backups": WITHHELD},
+    DeclaredApplication: {"backups": WITHHELD, "skips_policies": False},
 }
 """What replaces the audit's part of facts that pages need."""
 

@@ -37,6 +37,7 @@ from kubefolio.rendering.pages.layout import render_page
 from tests.comparisons import CASES
 from tests.model import reach
 from tests.model.manifests import deployment, read_world, service, thing
+from tests.model.running import JUST_NOW
 from tests.privacy import public
 from tests.rendering.pages.rendered import pages, seen
 from tests.scenarios import SITE, without
@@ -383,3 +384,29 @@ def test_the_page_says_why_it_has_fewer_applications_than_the_map() -> None:
     assert "No workload was found for 2 other applications" in text
     assert "12 of 15 exposed applications; 3 with host ports, not checked; 1 gateway isn't counted" in text
     assert "Doesn't apply to 19 more, 1 of them with only host ports" in text
+
+
+def show_certificates(**statuses):
+    facts = read_objects(
+        thing("cert-manager.io/v1", "Certificate", f"web/{name}", status=status) for name, status in statuses.items()
+    )
+    worlds = (PageData(facts, PageOptions(edition="private")), PageData(public(facts)))
+    pages = (render_page(build_pages(world)[0], world) for world in worlds)
+    return [" ".join(html.unescape(page.content).split()) for page in pages]
+
+
+def test_expired_and_stuck_certificates_fail_and_only_the_private_site_names_them():
+    expired = {"notAfter": "2026-01-05T00:00:00Z", "conditions": [{"type": "Ready", "status": "True"}]}
+    stuck = {"conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": "2026-01-05T00:00:00Z"}]}
+    private, published = show_certificates(attic=expired, cellar=expired, porch=stuck)
+    assert "Fails for 3" in private
+    assert "Not ready: web/porch. web/cellar expired on 5 Jan 2026. Also expired: web/attic" in private
+    assert "Not ready" not in published
+    assert "Also expired" not in published
+
+
+def test_a_certificate_that_is_being_issued_has_not_failed():
+    issuing = {"conditions": [{"type": "Ready", "status": "False", "lastTransitionTime": JUST_NOW}]}
+    private, _ = show_certificates(porch=issuing)
+    assert "Fails for" not in private
+    assert "web/porch" not in private

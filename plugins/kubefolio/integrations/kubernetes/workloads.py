@@ -13,6 +13,7 @@ from kubefolio.facts.details import PodDetails
 from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.facts.workloads import TEMPLATE_OWNERS, Container, ObjectChange, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups
+from kubefolio.integrations.cilium import is_started_without_policies
 from kubefolio.integrations.cloudflare_tunnel import read_cloudflared
 from kubefolio.integrations.kubernetes import progress, scheduling
 from kubefolio.integrations.kubernetes.pod_details import VolumeWire, read_pod_details
@@ -312,7 +313,9 @@ _OWN_SPEC = {
 
 
 def enforces_policies(found: list[ContainerWire] | None) -> bool | None:
-    """Return whether an argument turns on network policies; None if a variable decides."""
+    """Return whether an argument turns on network policies; None if a variable decides, or Cilium only audits."""
+    if any(map(is_started_without_policies, found or ())):
+        return None
     arguments = b"".join(bytes(container.args) for container in found or ())
     if b'"--enable-network-policy=$(' in arguments:
         return None

@@ -58,6 +58,9 @@ class KnownChart:
     list_secrets: Callable[[Release], Iterable[StartSecret]] = _nothing
     """The Secrets that it takes, and that a new cluster needs before any other."""
 
+    skips_policies: Callable[[Release], bool] = lambda _release: False
+    """Whether it installs a network plugin that's told not to enforce network policies."""
+
     has_ingress_by_default: bool = False
     list_shared_hosts: Callable[[Body], Collection[str]] = _nothing
     """The hosts of the Ingress that `global.ingress` configures."""

@@ -64,10 +64,9 @@ def tracking(
     """Return the labels and annotations of Argo CD, Flux and Helm."""
     get = (labels or {}).get
 
-    def flux(controller: str) -> Text:
-        name = get(f"{controller}.toolkit.fluxcd.io/name", "")
-        namespace = get(f"{controller}.toolkit.fluxcd.io/namespace", "")
-        return Text(f"{namespace}/{name}" if name else "")
+    def flux(prefix: str) -> Text:
+        name = get(f"{prefix}/name", "")
+        return Text(f"{get(f'{prefix}/namespace', '')}/{name}" if name else "")
 
     return Tracking(
         argocd_id=Text(argocd_id or ""),
@@ -76,8 +75,9 @@ def tracking(
         part_of=Text(get("app.kubernetes.io/part-of", "")),
         managed_by=Text(get("app.kubernetes.io/managed-by", "")),
         chart=Text(get("helm.sh/chart") or (get("chart", "") if get("heritage") == "Helm" else "")),
-        flux_kustomization=flux("kustomize"),
-        flux_helm_release=flux("helm"),
+        flux_kustomization=flux("kustomize.toolkit.fluxcd.io"),
+        flux_helm_release=flux("helm.toolkit.fluxcd.io"),
+        flux_resource_set=flux("resourceset.fluxcd.controlplane.io"),
         helm_release=Text(f"{release_namespace or ''}/{release}" if release else ""),
         version=Text(get("app.kubernetes.io/version", "")),
         made_by=read_maker(labels or {}),

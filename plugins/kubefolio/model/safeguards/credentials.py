@@ -32,6 +32,26 @@ def find_expiries(facts: FactSet) -> set[tuple[datetime, str]]:
     return {(each.not_after, f"{each.namespace}/{each.name}") for each in seen(facts.certificates) if each.not_after}
 
 
+def name_unready_certificates(facts: FactSet) -> list[str]:
+    """Return the `namespace/name` of each certificate that cert-manager fails to issue, unless it has expired."""
+    now = facts.observed_at
+    unready = (each for each in seen(facts.certificates) if each.is_stuck(now) and not each.has_expired(now))
+    return [f"{certificate.namespace}/{certificate.name}" for certificate in unready]
+
+
+def name_overdue_certificates(facts: FactSet) -> list[str]:
+    """Return the `namespace/name` of each certificate that's still valid, but should have been renewed by now."""
+    now = facts.observed_at
+    valid = (each for each in seen(facts.certificates) if each.ready is True and not each.has_expired(now))
+    return [f"{each.namespace}/{each.name}" for each in valid if each.is_renewal_overdue(now)]
+
+
+def has_failed_certificate(facts: FactSet) -> bool:
+    """Return whether a certificate has expired, or cert-manager fails to issue one."""
+    now = facts.observed_at
+    return any(certificate.has_expired(now) or certificate.is_stuck(now) for certificate in seen(facts.certificates))
+
+
 def list_declared_secrets(facts: FactSet) -> list[DeclaredDocument]:
     """Return the Secrets in Git, encrypted or not."""
     return [document for document in seen(facts.documents) if document.kind == "Secret"]

@@ -8,13 +8,34 @@ objects that it lists with those that we've read. Four causes are harmless:
 - A Job is still running. We judge each Job ourselves.
 - A Pod doesn't have `restartPolicy: Always`, so Argo CD waits for it to end. We judge each pod ourselves.
 
-None of them explains it while a Certificate or a secret of the same Application is known to be waiting.
+They only explain it if nothing else could: each other object must be of a kind that Argo CD doesn't wait for, or that
+we judge ourselves, or we must have read that it's ready.
 """
 
-from kubefolio.facts.delivery import GitopsApplication
+from collections.abc import Iterator
+
+from kubefolio.facts.delivery import RUNNING_KINDS, GitopsApplication
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
+from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.model.ownership import Key
+
+_JUDGED_KINDS = RUNNING_KINDS | {"Pod", "PersistentVolumeClaim", "Ingress", "HTTPRoute", "GRPCRoute"}
+_INSTANT_KINDS = frozenset(
+    {
+        *("Namespace", "ConfigMap", "Secret", "ServiceAccount", "Endpoints", "EndpointSlice", "PersistentVolume"),
+        *("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding", "LimitRange", "ResourceQuota"),
+        *("NetworkPolicy", "PodDisruptionBudget", "HorizontalPodAutoscaler", "CustomResourceDefinition"),
+        *("IngressClass", "StorageClass", "PriorityClass", "RuntimeClass", "CSIDriver", "ReferenceGrant"),
+        *("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"),
+        *("ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"),
+        *("ServiceMonitor", "PodMonitor", "PrometheusRule", "Probe", "ScrapeConfig", "AlertmanagerConfig"),
+        *("IngressRoute", "IngressRouteTCP", "IngressRouteUDP", "Middleware", "ServersTransport", "TLSOption"),
+        *("CiliumNetworkPolicy", "CiliumClusterwideNetworkPolicy", "PeerAuthentication", "AuthorizationPolicy"),
+        *("ScheduledBackup", "ObjectStore", "RecurringJob", "ReplicationSource", "DNSEndpoint"),
+    }
+)
+"""Kinds for which Argo CD has no health rule, or one that only waits for a moment."""
 
 
 def has_harmless_cause(application: GitopsApplication, facts: FactSet, *, runs_job: bool) -> bool:
@@ -22,7 +43,8 @@ def has_harmless_cause(application: GitopsApplication, facts: FactSet, *, runs_j
     if application.engine == "flux":  # it says so during every reconciliation, and reports a failure at its timeout
         return True
     objects = _list_objects(application)
-    if not objects.isdisjoint(_list_unfinished_objects(facts)):
+    unexplained = objects - _list_settled_objects(facts)
+    if any(kind not in _JUDGED_KINDS and kind not in _INSTANT_KINDS for kind, _namespace, _name in unexplained):
         return False
     has_pod = any(kind == "Pod" for kind, _namespace, _name in objects)
     has_unused_claim = not objects.isdisjoint(_list_pending_claims(facts))
@@ -51,13 +73,25 @@ def _list_pending_claims(facts: FactSet) -> frozenset[Key]:
 
 
 @once
-def _list_unfinished_objects(facts: FactSet) -> frozenset[Key]:
-    """Return the Certificates that aren't issued or renewed, and the sources of Secrets that aren't synced."""
-    unfinished: set[Key] = set()
+def _list_settled_objects(facts: FactSet) -> frozenset[Key]:
+    """Return the objects that Argo CD could wait for, but that are seen to be ready, or whose health we judge."""
+    settled: set[Key] = {("Cluster", database.namespace, database.name) for database in seen(facts.databases)}
+    for service in seen(facts.services):
+        settled.add(("Service", service.namespace, service.name))
     for certificate in seen(facts.certificates):
-        if certificate.ready is not True or certificate.is_renewal_overdue(facts.observed_at):
-            unfinished.add(("Certificate", certificate.namespace, certificate.name))
+        if certificate.ready is True and not certificate.is_renewal_overdue(facts.observed_at):
+            settled.add(("Certificate", certificate.namespace, certificate.name))
     for source in seen(facts.sealed_secrets, facts.external_secrets):
-        if source.synced is not True:
-            unfinished.add((source.kind, source.namespace, source.name))
-    return frozenset(unfinished)
+        if source.synced is True:
+            settled.add((source.kind, source.namespace, source.name))
+    return frozenset(settled - _WAITING_BALANCERS.find(facts))
+
+
+def _list_waiting_balancers(facts: FactSet) -> Iterator[Key]:
+    for service in seen(facts.services):
+        if service.type == "LoadBalancer" and service.assigned_addresses == ():
+            yield "Service", service.namespace, service.name
+
+
+_WAITING_BALANCERS = Recogniser("waiting-balancer", _list_waiting_balancers)
+RECOGNISERS = (_WAITING_BALANCERS,)

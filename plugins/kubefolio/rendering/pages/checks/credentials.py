@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from markupsafe import Markup
 
 from kubefolio.model.safeguards.credentials import (
     find_expiries,
+    has_failed_certificate,
     judge_decryption,
     judge_encrypted_files,
     judge_safeguards,
     judge_sealed_secrets,
     list_declared_secrets,
+    name_overdue_certificates,
+    name_unready_certificates,
 )
 from kubefolio.rendering.components.encode import counted, format_day, sentence
 from kubefolio.rendering.pages.base import PageData
@@ -33,19 +37,30 @@ def find_certificates(page_data: PageData) -> Proof | None:
     else:
         how = sentence("{share} valid", share=share)
     if page_data.facts.edition == "private":
-        how = Markup(". ").join((how, *_describe_expiries(page_data)))
+        how = Markup(". ").join((how, *_describe_unissued(page_data), *_describe_expiries(page_data)))
     reason = counted("{count} isn't valid.", "{count} aren't valid.", valid.lacking)
-    return Proof.of(valid, how, HeadedNote(sentence("Repair a certificate"), reason))
+    proof = Proof.of(valid, how, HeadedNote(sentence("Repair a certificate"), reason))
+    return replace(proof, has_failed=not valid.covered and has_failed_certificate(page_data.facts))
+
+
+def _describe_unissued(page_data: PageData) -> Iterator[Markup]:
+    """Name the certificates that cert-manager doesn't issue or renew."""
+    if unready := name_unready_certificates(page_data.facts):
+        yield sentence("Not ready: {names}", names=", ".join(unready))
+    if overdue := name_overdue_certificates(page_data.facts):
+        yield sentence("Renewal overdue: {names}", names=", ".join(overdue))
 
 
 def _describe_expiries(page_data: PageData) -> Iterator[Markup]:
-    """Name the certificate that expired last, and the one that expires next."""
+    """Name the certificates that have expired, and the one that expires next."""
     now = page_data.observed_at
     expiries = find_expiries(page_data.facts)
     past = {(end, name) for end, name in expiries if now and end <= now}
     if past:
         end, name = max(past)
         yield sentence("{name} expired on {day}", name=name, day=format_day(end, now))
+        if earlier := sorted(other for _, other in past if other != name):
+            yield sentence("Also expired: {names}", names=", ".join(earlier))
     if coming := expiries - past:
         end, name = min(coming)
         yield sentence("Next to expire: {name}, on {day}", name=name, day=format_day(end, now))

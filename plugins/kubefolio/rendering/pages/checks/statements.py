@@ -35,7 +35,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "Security",
         mark("Certificates are valid"),
         mark("cert-manager reports the certificate as ready, and it hasn't expired."),
-        '"Not verified", if a certificate was requested but none was issued.',
+        '"Not verified", while the first certificate is being issued. It fails if all have expired or are stuck.',
         find_certificates,
         ("certificates",),
     ),

@@ -16,6 +16,7 @@ from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.facts.values import dotted, mapping, mappings, nested, string, text
 from kubefolio.integrations.argocd import list_affixes, name_generators
+from kubefolio.integrations.cilium import is_configured_without_policies
 from kubefolio.integrations.shared.entrances import hop
 from kubefolio.sources.gitops.describe import network, storage, volumes
 from kubefolio.sources.gitops.describe.classes import list_classes
@@ -51,6 +52,7 @@ from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import chart_name, sources_of
 from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, DeliveryNode, DeliveryTree, name_destination
 from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
+from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 from kubefolio.sources.gitops.render.operated import expand_database_charts, name_written_image
 from kubefolio.sources.gitops.render.remote_bases import list_remote_software, with_remote_sources
 from kubefolio.support.go_yaml import Plain
@@ -113,6 +115,13 @@ def declared(node: DeliveryNode, delivery: DeliveryTree) -> DeclaredApplication:
         parent=Untrusted(node.parent),
         paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),
     )
+
+
+def _skips_policies(build: RenderedFolder) -> bool:
+    """Return whether a chart's values or a ConfigMap tell the network plugin not to enforce policies."""
+    if any(find_chart(chart.name).skips_policies(as_release(chart, "")) for chart in build.unrendered):
+        return True
+    return any(is_configured_without_policies(obj.body) for obj in build.objects if obj.kind == "ConfigMap")
 
 
 def _was_read_whole(node: DeliveryNode, delivery: DeliveryTree) -> bool:
@@ -181,6 +190,7 @@ def _declare(
         claims=tuple(dict.fromkeys(claims)),
         mounts=tuple(sorted(text(place.fill(name)) for name in mounts)),
         is_rendered=is_rendered,
+        skips_policies=_skips_policies(build),
         links=tuple(sorted({link for item in own_objects for link in find_links(item.annotations)})),
         tunnel=network.tunnel(images, build.objects, build.values, place),
         network=msgspec.structs.replace(
