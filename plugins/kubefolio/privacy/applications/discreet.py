@@ -10,7 +10,9 @@ from functools import cache
 
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.image import parse_image
+from kubefolio.facts.merge import seen
 from kubefolio.facts.software import Software, list_discreet, plain
+from kubefolio.facts.workloads import Workload
 from kubefolio.model.software import our_software
 from kubefolio.privacy.applications.belongings import list_applications, list_programs
 from kubefolio.privacy.decisions import Decisions
@@ -33,12 +35,28 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
         named = filter(None, map(our_software().of_certain_name, list_key_runs(application.name)))
         for program in run_by_it.union(named) & list_discreet():
             places[program].add((application.namespace, application.name))
+    for workload, program in _list_outside_applications(shown):
+        running[program].append(workload.name)
+        places[program].add((workload.namespace, workload.name))
     programs = []
     for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
         # To publish a mere namesake isn't to publish the program that runs beside it.
         is_chosen = _is_published(program, decisions, running[program] or [name for _, name in used_in])
         programs.append(DiscreetProgram(program.id, program.aliases, frozenset(used_in), is_chosen))
     return tuple(programs)
+
+
+def _list_outside_applications(shown: Collection[FactSet]) -> Iterator[tuple[Workload, Software]]:
+    """Yield the discreet programs of workloads that no application has. Pages name those too, as when they fail."""
+    catalogue = our_software()
+    listed = {id(workload) for application in list_applications(shown) for workload in application.workloads}
+    for facts in shown:
+        for workload in seen(facts.deployments, facts.stateful_sets, facts.daemon_sets, facts.cron_jobs):
+            if id(workload) in listed:
+                continue
+            programs = {catalogue.of_image(container.image) for container in workload.containers}
+            programs.update(map(catalogue.of_certain_name, list_key_runs(workload.name)))
+            yield from ((workload, program) for program in list_discreet() & programs)
 
 
 def names_unchosen(recorded: str, decisions: Decisions, running: Collection[DiscreetProgram]) -> bool:
