@@ -7,6 +7,7 @@ from typing import get_args
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet, once
+from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.running import HealthState, PodOwner
@@ -213,15 +214,7 @@ def _is_recent(moment: datetime | Missing | None, facts: FactSet) -> bool:
 @once
 def list_nodes_down(facts: FactSet) -> frozenset[str]:
     """Return the nodes that aren't ready, or have stopped reporting."""
-    nodes = facts.nodes.value
-    if isinstance(nodes, Missing):
-        return frozenset()
-    down = set()
-    for node in nodes:
-        has_reported = any(condition.type == "Ready" for condition in node.conditions)
-        if node.ready is False or (has_reported and node.ready is not True):
-            down.add(node.name)
-    return frozenset(down)
+    return frozenset(node.name for node in seen(facts.nodes) if node.is_down)
 
 
 def find_latest(pods: Sequence[Pod]) -> Pod | None:

@@ -35,12 +35,13 @@ class MarkedState:
 
 
 CORDONED = MarkedState("Cordoned", "warn")
+NOT_READY = MarkedState("Not ready", "bad")
 
 
 def node_state(node: Node) -> MarkedState:
     """Return the state of a node like kubectl: it isn't ready if its kubelet stopped reporting."""
     if node.is_down:
-        return MarkedState("Not ready", "bad")
+        return NOT_READY
     if isinstance(node.ready, Missing):
         return MarkedState("Unknown")
     for condition in node.conditions:

@@ -19,6 +19,7 @@ _STYLES = {
     "network": "stroke:#c8681f,stroke-width:2px",
     "unknown": "stroke-dasharray:4",
     "chosen": "stroke-width:3px",
+    "down": "stroke:#d6334f,stroke-width:2px,stroke-dasharray:4",
 }
 """Only outlines have a colour, so that they work on any theme."""
 _SYNTAX = re.compile(r"(?!(?<=\w)-(?=\w))[^\w ,]|_|(?<=direction) ")

@@ -1,14 +1,17 @@
 """The four diagrams: the stack, the ways in, chosen applications with what they use, and the nodes.
 
-They have no health or aliases, and only a site shows versions, so a README's only change with the architecture.
+They have no aliases and no health of applications, and only a site shows versions. So a README's only change with the
+architecture, or when a node is down.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from typing import NamedTuple
 
 from kubefolio.facts.base import Missing, NotReadError, need
+from kubefolio.facts.cluster import Node
 from kubefolio.facts.gaps import check_complete
 from kubefolio.facts.merge import WORKLOAD_FIELDS, missing_routes
 from kubefolio.model.applications import Application
@@ -16,17 +19,19 @@ from kubefolio.model.dependencies import Dependency, Target
 from kubefolio.model.dependencies.edges import is_telemetry
 from kubefolio.model.platform import platform
 from kubefolio.model.stack import KUBERNETES
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.icons import find_slug
+from kubefolio.rendering.components.tone import NOT_READY
 from kubefolio.rendering.diagram.counts import count_behind
 from kubefolio.rendering.diagram.software import find_software, list_platform
 from kubefolio.rendering.diagram.text import Box, Diagram
 from kubefolio.rendering.diagram.ways import draw_paths, group_by_path
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from kubefolio.rendering.pages.exposure import format_applications
-from kubefolio.rendering.pages.parts import describe_capacity, format_more
+from kubefolio.rendering.pages.parts import count_nodes, describe_capacity, format_more
 from kubefolio.rendering.pages.uses import name_role
-from kubefolio.support.language import format_number, tr, trn
+from kubefolio.support.language import format_number, tr
 from kubefolio.support.versions import shorten_version
 
 VIEWS = ("ways", "nodes", "stack")
@@ -84,7 +89,7 @@ def _count_cluster(page_data: PageData) -> str:
         node.pool for node in page_data.facts.nodes.known
     ):  # a pool grows and shrinks
         return applications
-    nodes = trn("{count} node", "{count} nodes", len(page_data.facts.nodes.known))
+    nodes = count_nodes(len(page_data.facts.nodes.known), len(list_nodes_down(page_data.facts)))
     return tr("{applications} on {nodes}", applications=applications, nodes=nodes)
 
 
@@ -191,25 +196,41 @@ def _list_systems(page_data: PageData) -> Iterator[Box]:
         yield Box((system.name,), icon=find_slug(system.name), version=shorten_version(*system.version.split(", ")))
 
 
+class _NodeSort(NamedTuple):
+    """What a node's box says, apart from its name."""
+
+    is_worker: bool
+    size: str
+    is_down: bool
+
+    @property
+    def role(self) -> str:
+        return tr("Worker") if self.is_worker else tr("Control plane")
+
+    def draw(self, *headings: str, identity: object = None) -> Box:
+        state = NOT_READY.words if self.is_down else ""
+        lines = tuple(filter(None, (*headings, state, self.size)))
+        return Box(lines, "down" if self.is_down else "", "node", identity, icon=KUBERNETES)
+
+
 def _list_nodes(page_data: PageData, *, has_names: bool) -> Iterator[Box]:
-    """Yield a box for each node; of many nodes, one for each role and size."""
-    nodes = sorted(
-        (not node.is_control_plane, describe_capacity([node], _format_memory), if_public(node.name))
-        for node in page_data.facts.nodes.known
-    )
-    roles = {False: tr("Control plane"), True: tr("Worker")}
+    """Yield a box for each node; of many nodes, one for each role and size, and those that are down apart."""
+    nodes = sorted((_classify(node), if_public(node.name)) for node in page_data.facts.nodes.known)
     if len(nodes) <= _MAX_NODES:
-        for position, (is_worker, size, name) in enumerate(nodes):
-            lines = tuple(filter(None, (name if has_names else "", roles[is_worker], size)))
-            yield Box(lines, shape="node", identity=position, icon=KUBERNETES)
+        for position, (sort, name) in enumerate(nodes):
+            yield sort.draw(name if has_names else "", sort.role, identity=position)
         return
-    sorts = Counter((is_worker, size) for is_worker, size, _ in nodes)
+    sorts = Counter(sort for sort, _ in nodes)
     common = {sort for sort, _ in sorts.most_common(_MAX_NODES)}
-    groups = Counter[tuple[bool, str]]()
-    for (is_worker, size), count in sorts.items():
-        groups[is_worker, size if (is_worker, size) in common else tr("Other sizes")] += count
-    for (is_worker, size), count in groups.items():
-        yield Box((f"{count} \N{MULTIPLICATION SIGN} {roles[is_worker]}", size), shape="node", icon=KUBERNETES)
+    groups = Counter[_NodeSort]()
+    for sort, count in sorts.items():
+        groups[sort if sort in common else sort._replace(size=tr("Other sizes"))] += count
+    for sort, count in groups.items():
+        yield sort.draw(f"{count} \N{MULTIPLICATION SIGN} {sort.role}")
+
+
+def _classify(node: Node) -> _NodeSort:
+    return _NodeSort(not node.is_control_plane, describe_capacity([node], _format_memory), node.is_down)
 
 
 def _format_memory(size: float) -> str:

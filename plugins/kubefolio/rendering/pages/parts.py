@@ -63,6 +63,12 @@ def join_known(*phrases: str) -> str:
     return ", ".join(phrase for phrase in phrases if phrase)
 
 
+def count_nodes(count: int, down: int) -> str:
+    """Return words like `3 nodes`, or `3 nodes, 1 not ready`."""
+    not_ready = trn("{count} not ready", "{count} not ready", down) if down else ""
+    return join_known(trn("{count} node", "{count} nodes", count), not_ready)
+
+
 def describe_capacity(nodes: Sequence[Node], format_memory: Callable[[float], str]) -> str:
     """Return the cores and the memory that nodes have together, as far as they're known. A virtual one has none."""
     nodes = [node for node in nodes if not node.is_virtual]

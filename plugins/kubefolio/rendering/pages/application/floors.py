@@ -29,7 +29,7 @@ from kubefolio.rendering.pages.application.storage import (
     describe_volume,
 )
 from kubefolio.rendering.pages.base import PageData
-from kubefolio.rendering.pages.parts import format_more, join_known
+from kubefolio.rendering.pages.parts import count_nodes, format_more, join_known
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known, trn
 
@@ -62,6 +62,7 @@ class Floor:
 
     name: str
     parts: tuple[Part, ...]
+    is_down: bool = False
 
     @property
     def width(self) -> int:
@@ -156,7 +157,8 @@ def _list_running_floors(page_data: PageData, application: Application, volumes:
         parts = [_describe_part(page_data, placement, application.version, doors, volumes) for placement in placements]
         parts = [_shorten(part, application.name) for part in parts]
         parts.sort(key=lambda part: not part.is_open)
-        yield Floor(name or _label_without_node(page_data, application), _fit(parts, room))
+        is_down = name in list_nodes_down(page_data.facts)
+        yield Floor(name or _label_without_node(page_data, application), _fit(parts, room), is_down)
         room = max(1, room - len(parts))
 
 
@@ -168,7 +170,7 @@ def _place_workloads(page_data: PageData, application: Application) -> dict[str,
         for pod in page_data.pods.get(key, ()):
             owners[id(pod)] = key
 
-    floor_names = _name_floors(application.pods)
+    floor_names = _name_floors(application.pods, list_nodes_down(page_data.facts))
     floors: dict[str, dict[Hashable, _Placement]] = {name: {} for name in (*floor_names.values(), _NO_NODE)}
     for pod in application.pods:
         floor = floors[floor_names.get(pod.node, _NO_NODE)]
@@ -186,11 +188,11 @@ def _place_workloads(page_data: PageData, application: Application) -> dict[str,
     return {name: list(floor.values()) for name, floor in floors.items() if floor}
 
 
-def _name_floors(pods: Iterable[Pod]) -> dict[str, str]:
+def _name_floors(pods: Iterable[Pod], down: frozenset[str]) -> dict[str, str]:
     """Return the name of each node's floor."""
     nodes = sorted({str(pod.node) for pod in pods if pod.node})
     if len(nodes) > MAX_FLOORS:
-        return dict.fromkeys(nodes, trn("{count} node", "{count} nodes", len(nodes)))
+        return dict.fromkeys(nodes, count_nodes(len(nodes), len(down.intersection(nodes))))
     return {node: node for node in nodes}
 
 

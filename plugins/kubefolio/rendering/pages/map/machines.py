@@ -14,12 +14,12 @@ from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.components.links import APPLICATIONS, relative
 from kubefolio.rendering.components.tone import CORDONED, node_state
 from kubefolio.rendering.pages.base import PageData
-from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
+from kubefolio.rendering.pages.parts import Link, count_nodes, describe_capacity, format_size, join_known
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, trn
 
 MAX_NODES = 6
-"""More nodes are drawn without details."""
+"""With more nodes, only those that are down have details."""
 MAX_NAMED_NODES = 30
 """More nodes are drawn by zone."""
 
@@ -34,6 +34,8 @@ class Machine:
     """How many run on it; empty if pods weren't read."""
     link: str = ""
     """The list of those applications."""
+    is_down: bool = False
+    """Whether the node, or one in the zone, isn't ready."""
 
 
 def link_applications(page_data: PageData, page: str) -> dict[str, Link]:
@@ -90,16 +92,17 @@ def list_machines(page_data: PageData, applications: Iterable[Application], page
         running = ""
         if not isinstance(page_data.facts.pods.value, Missing):
             running = _format_count(application_counts[number], is_partial=bool(page_data.facts.pods.gap()))
+        is_down = any(node.is_down for node in members)
         if len(nodes) > MAX_NAMED_NODES:
-            yield Machine(members[0].zone or tr("no zone"), _describe_zone(members), running)
+            yield Machine(members[0].zone or tr("no zone"), _describe_zone(members), running, is_down=is_down)
         else:
-            details = _describe_node(members[0]) if len(nodes) <= MAX_NODES else ""
+            details = _describe_node(members[0]) if is_down or len(nodes) <= MAX_NODES else ""
             link = links.get(members[0].name, Link("", ""))
-            yield Machine(_shorten_name(members[0], nodes), details, *link)
+            yield Machine(_shorten_name(members[0], nodes), details, *link, is_down=is_down)
 
 
 def _describe_zone(nodes: Sequence[Node]) -> str:
-    count = trn("{count} node", "{count} nodes", len(nodes))
+    count = count_nodes(len(nodes), sum(node.is_down for node in nodes))
     return join_known(count, describe_capacity(nodes, format_size))
 
 
