@@ -274,7 +274,7 @@ WITHOUT_PODS = {
     "never rendered for another cluster": ("Unknown", [listing(destination=ELSEWHERE, **UNRENDERED)]),
     "empty": ("Unknown", [listing()]),
     "settings": ("Healthy", [listing(SETTINGS | {"status": "Synced"})]),
-    "settings whose source broke": ("Healthy", [listing(SETTINGS | {"status": "Unknown"}, **UNRENDERED)]),
+    "settings whose source broke": ("Unknown", [listing(SETTINGS | {"status": "Unknown"}, **UNRENDERED)]),
     "settings that were never applied": ("Unknown", [listing(SETTINGS | {"status": "OutOfSync"})]),
     "changed settings": ("Healthy", [listing(SETTINGS | {"status": "OutOfSync"}, history=[{"deployedAt": LATER}])]),
     "settings without their workload": ("Missing", [listing(SETTINGS, UNAPPLIED)]),

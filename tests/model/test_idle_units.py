@@ -230,7 +230,7 @@ def test_a_claim_about_all_applications_is_missed_while_a_folder_fails(pair, hea
     claim = Claim("all", "All is well", Place("a.md", 1), f"applications.{pair}", "all")
     for edition in (facts, public(facts, software="publish", names=Choice(others="publish", hide=("spare",)))):
         (verdict,) = check_claims(Ledger((claim,)), measure_all(edition))
-        assert (verdict.outcome, verdict.taken.text) == ("fails", "1 of 2 (with 1 folder that runs nothing)")
+        assert (verdict.outcome, verdict.taken.text) == ("fails", "1 of 2 (with 1 that isn't an application)")
 
 
 @pytest.mark.parametrize("engine", ["argocd", "flux"])

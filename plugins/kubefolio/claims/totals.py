@@ -104,15 +104,15 @@ def add_total(claim: Claim, part: Measurement, total: Measurement) -> Measuremen
 
 
 def cover_failures(part: Measurement, failures: Measurement) -> Measurement:
-    """Return a part whose total has room for all that fails, so a failing folder keeps it from being `all`."""
+    """Return a part whose total has room for all that fails, also outside of applications, so it isn't `all`."""
     total = part.total
     if not (total and isinstance(total.value, int) and isinstance(part.value, int) and isinstance(failures.value, int)):
         return part
-    folders = part.value + failures.value - total.value
-    if folders <= 0:
+    outside = part.value + failures.value - total.value
+    if outside <= 0:
         return part
-    words = trn("(with {count} folder that runs nothing)", "(with {count} folders that run nothing)", folders)
-    whole = replace(total, value=total.value + folders)
+    words = trn("(with {count} that isn't an application)", "(with {count} that aren't applications)", outside)
+    whole = replace(total, value=total.value + outside)
     return replace(part, total=whole, qualifier=f"{part.qualifier} {words}".strip())
 
 

@@ -19,8 +19,9 @@ from kubefolio.model.applications import (
 from kubefolio.model.declared import check_unread
 from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
+from kubefolio.model.status.other_workloads import list_other_failures
 from kubefolio.model.verdict import NotKnown, Verdict
-from kubefolio.support.language import tr
+from kubefolio.support.language import tr, trn
 
 RULE = (
     "Deployments, StatefulSets, DaemonSets, Rollouts, CronJobs and Jobs, without those that an operator or another "
@@ -53,9 +54,9 @@ def _applications(suffix: str, title: str, definition: str, holds: _Test, *, cou
             known_gitops_applications(facts)  # else nobody could say it
         if suffix in ("healthy", "degraded"):
             _check_known(facts, [application.health_verdict for application in everything])
-            if unchecked := sum(map(may_have_dead_end, everything)):
-                return _bound_health(suffix, sum(map(holds, everything)), unchecked)
-        elif suffix in ("synced", "out_of_sync"):
+            unchecked = sum(map(may_have_dead_end, everything))
+            return _qualify_health(suffix, sum(map(holds, everything)), unchecked, len(list_other_failures(facts)))
+        if suffix in ("synced", "out_of_sync"):
             _check_known(facts, [application.git_verdict for application in everything if application.gitops])
         return sum(map(holds, everything))
 
@@ -67,12 +68,22 @@ def _is_degraded(application: Application) -> bool:
     return application.health == "Degraded" or (application.runs_nothing and application.health == "Missing")
 
 
-def _bound_health(suffix: str, count: int, unchecked: int) -> Windowed:
-    """Return the count of healthy or degraded applications, if the routes of some healthy ones may be dead ends."""
+def _qualify_health(suffix: str, count: int, unchecked: int, others: int) -> int | Windowed:
+    """Return the count of healthy or degraded applications, with the number of `others` that fail outside of them.
+
+    The routes of `unchecked` healthy applications may be dead ends.
+    """
+    if suffix == "healthy":
+        bounds = Bounds(count - unchecked, count)
+        scope = trn("while {count} other workload fails", "while {count} other workloads fail", others)
+    else:
+        count += others
+        bounds = Bounds(count, count + unchecked)
+        scope = trn("including {count} other workload", "including {count} other workloads", others)
+    if not unchecked:
+        return Windowed(count, None, "", scope=scope) if others else count
     note = tr("Only counts the part of the cluster that could be read.")
-    qualifier = tr("(routes not checked)")
-    bounds = Bounds(count - unchecked, count) if suffix == "healthy" else Bounds(count, count + unchecked)
-    return Windowed(count, None, note, bounds, qualifier)
+    return Windowed(count, None, note, bounds, tr("(routes not checked)"), scope=scope if others else "")
 
 
 def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:
@@ -149,7 +160,7 @@ MEASURES = (
         "degraded",
         "Applications degraded",
         "Applications with failing or missing pods, a failed update or job, or a failure in Argo CD or Flux. "
-        "A folder that runs nothing counts if it fails.",
+        "Any other workload that fails counts too, and so does a folder that runs nothing.",
         _is_degraded,
         counts_apart=True,
     ),

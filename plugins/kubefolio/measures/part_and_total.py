@@ -51,7 +51,7 @@ _TOTALS = {
 _NODES = ("nodes.total", "nodes.ready", "nodes.workers", "nodes.control_plane")
 """Also totals of one application's running pods, because a DaemonSet has one on each node."""
 _FAILURES = {"applications.healthy": "applications.degraded", "applications.synced": "applications.out_of_sync"}
-"""A part → the count of what fails instead. That includes folders that run nothing, which no total has."""
+"""A part → the count of what fails instead. That includes folders and workloads that no total has."""
 _SHARES = {"gitops.owned": "gitops.share"}
 """A part whose total isn't a measure → its share of that total."""
 

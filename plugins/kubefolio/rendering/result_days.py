@@ -86,7 +86,7 @@ def _read_days_of_all(verdict: ClaimResult, part: Measurement, first_day: int, p
 
 
 def _cover_failures(total: DayRange, part: DayRange, failures: DayRange) -> DayRange:
-    """Return a day's total with the folders that failed on it, as `claims.totals.cover_failures` does for today."""
+    """Return a day's total with what failed outside of applications, like `claims.totals.cover_failures`."""
     if not (_has_value(total) and _has_value(part) and failures.most > 0):
         return total
     least = max(total.least, part.least + failures.least)

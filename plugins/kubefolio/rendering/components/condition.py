@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.applications import Application, is_switched_off, may_have_dead_end
 from kubefolio.model.status.drift import NO_CONTROLLER
-from kubefolio.model.status.workload_health import POD_FAILURES, PartHealth
+from kubefolio.model.status.health import Health
+from kubefolio.model.status.workload_health import POD_FAILURES
 from kubefolio.model.verdict import NotKnown
 from kubefolio.rendering.components.drift import list_differences
 from kubefolio.rendering.components.encode import format_day
@@ -17,6 +19,7 @@ from kubefolio.rendering.components.tone import MarkedState, Tone
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, tr_known, trn
 
+_MAX_NAMED = 3
 PULLING = (mark("Can't pull its image"), mark("can't pull its image"))
 STARTING = (mark("Can't start"), mark("can't start"))
 _PARTLY_READY = (mark("Partly ready"), mark("is partly ready"))
@@ -96,11 +99,17 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
     if isinstance(one.health_verdict, NotKnown):
         word = tr("Not known") if one.health else ""
         return ApplicationState(word, "", "quiet", git.difference, None, git.state, git.wanted)
-    health = one.health_verdict.value
+    state = describe_health(one.health_verdict.value, one.names, now)
+    says = qualify_health(state.says, [one])
+    return replace(state, says=says, why=state.why or git.difference, git=git.state, wanted=git.wanted)
+
+
+def describe_health(health: Health, names: Collection[str], now: datetime | None) -> ApplicationState:
+    """Return a health in words, without Git. The reason doesn't repeat the `names` of the application or workload."""
     part = health.cause
-    tone, words = HEALTH[one.health]
+    tone, words = HEALTH[health.status]
     word, says = _WORDS.get(part.state, words)
-    why = _explain(one, part, now) or git.difference
+    why = "; ".join(filter(None, (_explain(health, names, now), _name_further_failures(health))))
     if part.state == "running":
         tone = "quiet"
     elif tone == "bad" and health.is_serving:
@@ -109,8 +118,7 @@ def describe_condition(one: Application, now: datetime | None, *, has_git: bool)
             if part.state in _WORDS and part.state != "node-down":  # then `why` names the node
                 why = "; ".join(filter(None, (tr_known(word), why)))
             word, says = _PARTLY_READY
-    says = qualify_health(tr_known(says), [one])
-    return ApplicationState(tr_known(word), says, tone, why, part.pod, git.state, git.wanted)
+    return ApplicationState(tr_known(word), tr_known(says), tone, why, part.pod, "", "")
 
 
 def qualify_health(words: str, applications: Iterable[Application]) -> str:
@@ -138,7 +146,8 @@ def count_by_health(applications: Sequence[Application]) -> Iterator[str]:
         yield trn("{count} whose health isn't known", "{count} whose health isn't known", count)
 
 
-def _explain(application: Application, part: PartHealth, now: datetime | None) -> str:
+def _explain(health: Health, names: Collection[str], now: datetime | None) -> str:
+    part = health.cause
     pod = part.pod
     if pod and part.state == "node-down":
         node = tr("{node} is down", node=pod.node)
@@ -149,24 +158,36 @@ def _explain(application: Application, part: PartHealth, now: datetime | None) -
     if pod and pod.restarts and pod.started_at and part.state in POD_FAILURES.values():
         since = format_day(pod.started_at, now)
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)
-    if part.state == "run-failed" and part.subject.name in application.names:
+    if part.state == "run-failed" and part.subject.name in names:
         return ""
     if part.state in _EXPLANATIONS:
         return tr(_EXPLANATIONS[part.state], name=part.subject.name)
-    if lacking := list_lacking(application):
+    if lacking := _count_ready_pods(health):
         return lacking[0]
     if part.state == "update-failed":
         return tr("The update of {name} failed", name=part.subject.name)
     return tr("Its objects aren't in the cluster") if part.state == "missing" else ""
 
 
+def _name_further_failures(health: Health) -> str:
+    """Return the other workloads without a working pod, which the first failure would hide."""
+    names = [part.subject.name for part in health.failures if part.desired and part is not health.cause]
+    if len(names) > _MAX_NAMED:
+        return trn("{count} other workload fails too", "{count} other workloads fail too", len(names))
+    return trn("{names} fails too", "{names} fail too", len(names), names=", ".join(names)) if names else ""
+
+
 def list_lacking(one: Application) -> list[str]:
     """Return how many pods are ready of each workload that lacks some, those without any first."""
     if isinstance(one.health_verdict, NotKnown):
         return []
+    return _count_ready_pods(one.health_verdict.value)
+
+
+def _count_ready_pods(health: Health) -> list[str]:
     return [
         tr("{name}: {count} of {whole} pods ready", name=part.subject.name, count=part.ready, whole=part.desired)
-        for part in sorted(one.health_verdict.value.parts, key=lambda part: part.serving > 0)
+        for part in sorted(health.parts, key=lambda part: part.serving > 0)
         if part.ready < part.desired
     ]
 

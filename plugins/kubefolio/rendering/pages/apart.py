@@ -1,4 +1,4 @@
-"""Words for the units that run nothing, and so aren't counted as applications."""
+"""Words for what isn't counted as an application: the units that run nothing, and failing workloads outside of any."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, list_apart, list_exposed_apart
 from kubefolio.model.exposure import is_only_entrance
+from kubefolio.rendering.pages.other_workloads import describe_other_failures
 from kubefolio.rendering.pages.parts import name_first
 from kubefolio.support.language import tr, trn
 
@@ -29,9 +30,18 @@ def describe_apart(facts: FactSet) -> list[str]:
                 names=_name(public),
             )
         )
-    if failing := [unit for unit in list_apart(facts) if unit.health in ("Degraded", "Missing")]:
-        sentences.append(tr("Failing, but not counted as an application: {names}.", names=_name(failing)))
+    folders = [unit for unit in list_apart(facts) if unit.health in ("Degraded", "Missing")]
+    if failing := [*_list_workloads(facts), *_list_names(folders)]:
+        sentences.append(tr("Failing, but not counted as an application: {names}.", names=", ".join(failing)))
     return sentences
+
+
+def _list_workloads(facts: FactSet) -> Iterator[str]:
+    failures = describe_other_failures(facts)
+    if failures.named:
+        yield name_first([workload.name for workload in failures.named], _MAX_NAMED)
+    if failures.unnamed:
+        yield trn("{count} unnamed workload", "{count} unnamed workloads", failures.unnamed)
 
 
 def _name(units: Sequence[Application]) -> str:

@@ -14,12 +14,20 @@ from kubefolio.facts.problems import list_problems
 from kubefolio.measures import Measurement
 from kubefolio.measures.fleet import SUMS
 from kubefolio.rendering.components.condition import ApplicationState
-from kubefolio.rendering.components.links import CLUSTERS, ENVIRONMENTS, is_listed_elsewhere, relative, team_page
+from kubefolio.rendering.components.links import (
+    APPLICATIONS,
+    CLUSTERS,
+    ENVIRONMENTS,
+    is_listed_elsewhere,
+    relative,
+    team_page,
+)
 from kubefolio.rendering.components.notice import DOWN, state_of
 from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.applications.rows import list_known
 from kubefolio.rendering.pages.base import Page, PageData
+from kubefolio.rendering.pages.other_workloads import FailingWorkload, describe_other_failures
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known
 
@@ -47,7 +55,7 @@ class ClusterRow:
     as_of: datetime | Missing
     """Time of its oldest fact."""
     attention: int | Missing = NEVER
-    """Number of applications that need attention."""
+    """Number of applications and other workloads that need attention."""
     numbers: tuple[Measurement, ...] = ()
 
 
@@ -99,8 +107,10 @@ def build_overview(fleet: Fleet, data_by_cluster: Mapping[str, PageData], measur
     attention = []
     for cluster in fleet:
         urgent = list(_list_attention(cluster.name, data_by_cluster[cluster.name]))
+        others = describe_other_failures(data_by_cluster[cluster.name].facts)
         healthy = measured[f"{cluster.name}/applications.healthy"].value
-        count = healthy if isinstance(healthy, Missing) else len(urgent)
+        count = healthy if isinstance(healthy, Missing) else len(urgent) + others.total
+        urgent += (_describe_workload(cluster.name, workload) for workload in others.named)
         numbers = tuple(measured[f"{cluster.name}/{name}"] for name in COLUMNS)
         rows.append(_row(cluster, count, numbers))
         attention.extend(urgent)
@@ -130,6 +140,11 @@ def _list_attention(cluster: str, page_data: PageData) -> Iterator[AttentionRow]
                 team=application.team,
                 team_link=f"{cluster}/{team_page(application.team)}" if application.team else "",
             )
+
+
+def _describe_workload(cluster: str, workload: FailingWorkload) -> AttentionRow:
+    link = f"{cluster}/{APPLICATIONS}#other-workloads"
+    return AttentionRow(workload.name, link, "", workload.condition, cluster, team="", team_link="")
 
 
 def build_first_page(cluster: Cluster, page_data: PageData, pages: Iterable[Page]) -> Page:
