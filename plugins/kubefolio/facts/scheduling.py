@@ -119,6 +119,7 @@ class VolumeRules(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 DownReason = Literal[
+    "already-down",
     "data",
     "pinned",
     "anti-affinity",

@@ -1,25 +1,30 @@
 """Measures of what the failure of a node or a zone would do."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.measures.base import Bounds, Measure, Windowed
-from kubefolio.model.failure.losses import Loss, forecast_failures
+from kubefolio.model.failure.losses import Loss, forecast_after_repairs, forecast_failures
+from kubefolio.model.failure.replicas import group_replicas
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.support.language import tr
 
 NO_ZONES = Missing("the nodes aren't in several zones", "absent")
 
 
-def _between(certain: int, possible: int) -> int | Windowed:
+def _between(certain: int, possible: int, *, has_outage: bool) -> int | Windowed:
     """Return a count with its bounds, so that what we can't tell neither meets a claim nor misses it."""
+    scope = tr("counting what's already down") if has_outage else ""
     if certain == possible:
-        return certain
+        return Windowed(certain, None, "", scope=scope) if scope else certain
     note = tr("Up to {count}: some outcomes can't be worked out.", count=possible)
-    return Windowed(certain, None, note, Bounds(certain, possible), tr("or more"))
+    return Windowed(certain, None, note, Bounds(certain, possible), tr("or more"), scope=scope)
 
 
-def _count_critical(losses: Iterable[Loss], running: int) -> int | Windowed:
+def _count_critical(facts: FactSet, losses: Collection[Loss], failed: int) -> int | Windowed:
+    """Count the nodes or zones that are critical. So are those that have `failed` already."""
+    running = len(forecast_failures(facts).running)
     certain = 0
     doubtful = 0
     for loss in losses:
@@ -28,17 +33,24 @@ def _count_critical(losses: Iterable[Loss], running: int) -> int | Windowed:
             certain += 1
         elif counts["unknown"] or loss.stops_control_plane is None:
             doubtful += 1
-    return _between(certain, certain + doubtful)
+    # No node's failure has a workload that's on none, so it stands for the node that it has lost.
+    unplaced = forecast_failures(facts).already_down.workloads - group_replicas(facts).keys()
+    lost = max(failed, len(unplaced))
+    total = len(losses) + failed
+    return _between(min(certain + lost, total), min(certain + lost + doubtful, total), has_outage=lost > 0)
 
 
 def _count_critical_nodes(facts: FactSet) -> int | Windowed:
-    forecast = forecast_failures(facts)
-    return _count_critical(forecast.nodes.values(), len(forecast.running))
+    return _count_critical(facts, forecast_after_repairs(facts).nodes.values(), len(list_nodes_down(facts)))
 
 
 def _count_critical_zones(facts: FactSet) -> int | Windowed | Missing:
-    forecast = forecast_failures(facts)
-    return _count_critical(forecast.zones.values(), len(forecast.running)) if forecast.zones else NO_ZONES
+    losses = forecast_after_repairs(facts).zones
+    zones = {node.zone for node in facts.nodes.known if node.zone and (node.ready is True or node.is_down)}
+    if len(zones) <= 1:
+        return NO_ZONES
+    # A zone isn't simulated if it's down, or the last one that's up.
+    return _count_critical(facts, losses.values(), len(zones) - len(losses))
 
 
 def _count_most_down(facts: FactSet) -> int | Windowed:
@@ -46,7 +58,7 @@ def _count_most_down(facts: FactSet) -> int | Windowed:
     by_node = [loss.count_toll(len(forecast.running)).severity for loss in forecast.nodes.values()]
     certain = max(stopped for stopped, _ in by_node)
     possible = max(stopped + uncertain for stopped, uncertain in by_node)
-    return _between(certain, possible)
+    return _between(certain, possible, has_outage=forecast.has_outage)
 
 
 MEASURES = (
@@ -54,21 +66,21 @@ MEASURES = (
         "failure.critical_nodes",
         "Critical nodes",
         "Nodes whose failure would take down an application, one of its dependencies or the control plane until "
-        "someone steps in. This is a prediction, not a test.",
+        "someone steps in, and those that are down already. This is a prediction, not a test.",
         _count_critical_nodes,
     ),
     Measure(
         "failure.critical_zones",
         "Critical zones",
         "Zones whose failure would take down an application, one of its dependencies or the control plane until "
-        "someone steps in. This is a prediction, not a test.",
+        "someone steps in, and those that are down already. This is a prediction, not a test.",
         _count_critical_zones,
     ),
     Measure(
         "failure.applications_down",
         "Applications down after a node failure",
-        "Applications that would stay down or lose a dependency in the worst failure of a single node. This is a "
-        "prediction, not a test.",
+        "Applications that would stay down or lose a dependency in the worst failure of a single node. What's already "
+        "down counts. This is a prediction, not a test.",
         _count_most_down,
     ),
 )

@@ -3,6 +3,9 @@
 `fates` decides what becomes of each lost pod, and `losses` what that means for applications, given their
 `needs`. `advice` tries the `remedies` on the same model.
 
+What's `already_down` counts in every failure. The advice and the critical nodes are about how the cluster is built, so
+they assume that a failing pod works where it is.
+
 The scheduler isn't simulated: a pod only moves if it finds a node in whatever order pods are placed.
 
 Nothing moves without the control plane. A CloudNativePG database moves by promotion, which needs its operator, and

@@ -18,7 +18,7 @@ from kubefolio.integrations.longhorn_placement import DRIVER
 from kubefolio.model.applications import Application
 from kubefolio.model.failure import remedies
 from kubefolio.model.failure.fates import PodOutcomes, find_pod_outcomes, group_nodes, index_cluster
-from kubefolio.model.failure.losses import Loss, find_losses, find_needs, find_operators, forecast_failures
+from kubefolio.model.failure.losses import Loss, find_losses, find_needs, find_operators, forecast_after_repairs
 from kubefolio.model.failure.needs import Needs, SharedProvider
 from kubefolio.model.failure.remedies import FOR_LACK_OF_ROOM, Applied
 from kubefolio.model.failure.replicas import DOWN, group_replicas
@@ -91,7 +91,7 @@ def plan_steps(facts: FactSet) -> tuple[list[Step], Prospect]:
 
     Uncordoning goes before any other change if it helps at all, since it costs nothing.
     """
-    losses = forecast_failures(facts).nodes
+    losses = forecast_after_repairs(facts).nodes  # an outage would hide what a change gains
     by_node, _ = find_pod_outcomes(facts)
     current = best = Prospect(facts, find_needs(facts), by_node, losses)
     operators = find_operators(facts)

@@ -15,6 +15,7 @@ from kubefolio.facts.workloads import Pod
 from kubefolio.integrations.shared.recogniser import Recogniser
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies.edges import software_id
+from kubefolio.model.failure.already_down import AlreadyDown, find_already_down
 from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.failure.daemons import AT_RISK, StorageDaemons
 from kubefolio.model.failure.fates import (
@@ -44,6 +45,8 @@ Outcome = Literal["down", "affected", "unknown", "moves", "runs"]
 """What a failure does to an application. `affected`: its pods run or move, but a dependency stays down."""
 
 NOTHING_RUNS = Missing("no application has a pod that's ready", "undecidable")
+_NOTHING_DOWN = AlreadyDown()
+_ALREADY_DOWN = Fate("already-down")
 _LOST_DATA = Fate("data")
 _UP_TO_OPERATOR = Fate("operator")
 _EVICTED = Fate("eviction")
@@ -133,18 +136,24 @@ class Forecast:
     """The simulated failure of each ready node, and of each zone if there are several."""
 
     running: tuple[Application, ...]
-    """Applications with a pod that's ready, apart from those of Jobs."""
+    """Applications with a pod that's ready, apart from those of Jobs, and those that are already down."""
     nodes: Mapping[str, Loss]
     zones: Mapping[str, Loss]
     needs: Mapping[Application, Sequence[Needed]] = field(default_factory=dict)
     survivors: int = 0
     """How many applications are sure to work again, whichever node fails."""
+    already_down: AlreadyDown = _NOTHING_DOWN
+
+    @property
+    def has_outage(self) -> bool:
+        """Return whether an application is down already, or lacks something that is."""
+        return self.already_down != _NOTHING_DOWN
 
 
 @once
 def find_needs(facts: FactSet) -> Needs:
     """Return the running applications with their dependencies: DNS, tunnels, gateways and other applications."""
-    return Needs(facts, group_replicas(facts))
+    return Needs(facts, group_replicas(facts), find_already_down(facts))
 
 
 def _list_database_operators(facts: FactSet) -> list[Key]:
@@ -170,13 +179,36 @@ def forecast_failures(facts: FactSet) -> Forecast:
     except NotReadError as error:
         raise NotReadError(error.missing, error.origin or facts.pods.origin) from error
     needs = find_needs(facts)
-    if not needs.running:
+    if not (needs.running and group_nodes(facts)):
         raise NotReadError(NOTHING_RUNS, facts.pods.origin)
     operators = find_operators(facts)
-    nodes = find_losses(facts, needs, operators, group_nodes(facts), by_node)
-    zones = find_losses(facts, needs, operators, group_zones(facts.nodes.known), by_zone)
-    forecast = Forecast(needs.running, nodes, zones, needs.direct, _count_survivors(nodes.values(), needs))
+    simulate = partial(find_losses, facts, needs, operators)
+    down = find_already_down(facts)
+    if not _is_felt(down, needs):
+        down = _NOTHING_DOWN
+    nodes = simulate(group_nodes(facts), by_node, down=down)
+    zones = simulate(group_zones(facts.nodes.known), by_zone, down=down)
+    forecast = Forecast(needs.running, nodes, zones, needs.direct, _count_survivors(nodes.values(), needs), down)
     return _add_recorded(forecast, facts.forecast) if facts.forecast else forecast
+
+
+@once
+def forecast_after_repairs(facts: FactSet) -> Forecast:
+    """Return the forecast as if the failing pods worked where they are. It only shows how the cluster is built."""
+    present = forecast_failures(facts)
+    if not present.has_outage:
+        return present
+    by_node, by_zone = find_pod_outcomes(facts)
+    simulate = partial(find_losses, facts, find_needs(facts), find_operators(facts))
+    nodes = simulate(group_nodes(facts), by_node)
+    zones = simulate(group_zones(facts.nodes.known), by_zone)
+    return Forecast(present.running, nodes, zones)
+
+
+def _is_felt(down: AlreadyDown, needs: Needs) -> bool:
+    """Return whether an application is down, or lacks something that is."""
+    needed = {key for provider in needs.providers for key in provider.workloads}
+    return bool(down.applications or needed & down.workloads)
 
 
 def find_losses(
@@ -185,6 +217,8 @@ def find_losses(
     operators: SharedProvider,
     failures: Mapping[str, Sequence[Node]],
     outcomes: PodOutcomes,
+    *,
+    down: AlreadyDown = _NOTHING_DOWN,
 ) -> Mapping[str, Loss]:
     """Return what the failure of each group of nodes does to applications, given what it does to pods."""
     if not failures:
@@ -192,6 +226,7 @@ def find_losses(
     losses = _Losses(facts, needs, failures, outcomes)
     for key, replicas in group_replicas(facts).items():
         losses.add(key, replicas)
+    losses.add_already_down(down)
     losses.add_storage()
     losses.add_failovers(operators)
     gather_users = cache(partial(_gather_with_users, needs))  # failures share their users of storage
@@ -246,7 +281,9 @@ def _add_recorded(forecast: Forecast, recorded: RecordedForecast) -> Forecast:
     Redaction removes some dependencies, so a forecast from public facts can be too optimistic.
     """
     running = len(forecast.running)
-    if recorded.running != running:  # the owner has regrouped applications since
+    # Snapshots before format 12 don't count the applications that are already down.
+    least = running - len(forecast.already_down.applications)
+    if not least <= recorded.running <= running:  # the owner has regrouped applications since
         return forecast
     for entry in recorded.tolls:
         loss = forecast.nodes.get(entry.node) or forecast.zones.get(entry.zone)
@@ -320,6 +357,12 @@ class _Losses:
             return False
         own = self._by_node.get(first.node)
         return any(self._by_node.get(pod.node) is not own and not pod.claims for pod in replicas.pods)
+
+    def add_already_down(self, down: AlreadyDown) -> None:
+        """Record what's down now in each failure."""
+        for loss in self.by_name.values():
+            loss.workloads |= dict.fromkeys(down.workloads, _ALREADY_DOWN)
+            loss.fates |= dict.fromkeys(down.applications, _ALREADY_DOWN)
 
     def add_storage(self) -> None:
         """Note the applications whose storage system may stop with each failure."""

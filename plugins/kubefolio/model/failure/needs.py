@@ -1,6 +1,6 @@
 """What applications need in order to work: DNS, their tunnels and gateways, and the applications that they use."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Literal
 
 from kubefolio.facts.exposure import Hop, Way
@@ -11,6 +11,7 @@ from kubefolio.model.dependencies import Dependency, Resource, find_dependencies
 from kubefolio.model.dependencies.edges import OBSERVERS, is_telemetry
 from kubefolio.model.dependencies.evidence import is_tunnel_hop
 from kubefolio.model.dependencies.graph import list_components
+from kubefolio.model.failure.already_down import AlreadyDown
 from kubefolio.model.failure.nodes import unite
 from kubefolio.model.failure.replicas import Replicas, recognise_by_pods
 from kubefolio.model.failure.software import is_cluster_dns, is_tunnel
@@ -44,12 +45,12 @@ Needed = Application | SharedProvider
 class Needs:
     """The running applications, their workloads, and who needs what."""
 
-    def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
+    def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas], down: AlreadyDown) -> None:
         """Find each application's direct dependencies, and from these who depends on what indirectly."""
         self.owners = _index_owners(applications(facts), replicas)
-        self.running = tuple(dict.fromkeys(self.owners.values()))
+        self.running = tuple(dict.fromkeys((*self.owners.values(), *down.applications)))
         self.positions = {application: position for position, application in enumerate(self.running)}
-        providers = _Providers(facts, replicas)
+        providers = _Providers(facts, dict.fromkeys((*replicas, *sorted(down.workloads))))
         dependencies = find_dependencies(facts)
         self.direct: dict[Application, list[Needed]] = {}
         users: dict[Needed, list[Needed]] = {application: [] for application in self.running}
@@ -83,16 +84,16 @@ def _index_owners(candidates: Iterable[Application], replicas: Mapping[Key, Repl
 class _Providers:
     """Finds the workloads behind DNS, tunnels and gateways."""
 
-    def __init__(self, facts: FactSet, replicas: Mapping[Key, Replicas]) -> None:
+    def __init__(self, facts: FactSet, workloads: Collection[Key]) -> None:
         self._observers = OBSERVERS.find(facts)
-        self._replicas = replicas
+        self._workloads = workloads
         self._behind = index_proxies(facts)
         kube_dns = ("Service", name_of_system_namespace(facts), "kube-dns")
-        resolvers = [key for key in self._behind.get(kube_dns, ()) if key in replicas]
-        resolvers = resolvers or [key for key in replicas if key in _RESOLVERS.find(facts)]
+        resolvers = [key for key in self._behind.get(kube_dns, ()) if key in workloads]
+        resolvers = resolvers or [key for key in workloads if key in _RESOLVERS.find(facts)]
         self._dns = SharedProvider("dns", tuple(resolvers))
         tunnels = _TUNNELS.find(facts)
-        self._tunnels = tuple(key for key in replicas if key in tunnels)
+        self._tunnels = tuple(key for key in workloads if key in tunnels)
         self._leased = {
             ("Service", service.namespace, service.name): service.needs_lease is True
             for service in seen(facts.services)
@@ -116,7 +117,7 @@ class _Providers:
                 continue
             if not isinstance(edge.used, Resource):
                 yield edge.used
-            elif (key := ("Cluster", edge.used.namespace, edge.used.name)) in self._replicas:
+            elif (key := ("Cluster", edge.used.namespace, edge.used.name)) in self._workloads:
                 yield SharedProvider("database", (key,))
 
     def _find_tunnel(self, way: Way) -> SharedProvider | None:
@@ -148,6 +149,6 @@ class _Providers:
     def _find_gateway(self, way: Way) -> SharedProvider | None:
         for hop in way.hops:
             key = (hop.kind, hop.namespace, hop.name)
-            if proxies := [proxy for proxy in self._behind.get(key, [key]) if proxy in self._replicas]:
+            if proxies := [proxy for proxy in self._behind.get(key, [key]) if proxy in self._workloads]:
                 return SharedProvider("gateway", tuple(proxies))
         return None

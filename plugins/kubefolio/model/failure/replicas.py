@@ -1,7 +1,7 @@
 """Group pods into the replicas of each workload, and judge whether a workload survives losing some of them."""
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from itertools import groupby
 from operator import attrgetter
@@ -17,6 +17,7 @@ from kubefolio.model.failure.daemons import StorageDaemons
 from kubefolio.model.failure.fates import rank
 from kubefolio.model.failure.software import find_quorum_rule
 from kubefolio.model.ownership import Key, key_of
+from kubefolio.model.status.workload_health import judge_pod
 from kubefolio.support.frozen import frozen
 
 DOWN = frozenset(get_args(DownReason))
@@ -26,7 +27,7 @@ ONE_ON_EACH_NODE = ("Node", "InstanceManager")
 
 @frozen
 class Replicas:
-    """The ready pods of one workload."""
+    """The ready pods of one workload; without any, those that fail."""
 
     pods: list[Pod]
     needed: int = 1
@@ -46,24 +47,31 @@ class Replicas:
 
 @once
 def group_replicas(facts: FactSet) -> dict[Key, Replicas]:
-    """Return the ready pods on ready nodes, by workload. An Argo Rollout is listed with the kind Deployment."""
+    """Return the ready pods on ready nodes, by workload. An Argo Rollout is listed with the kind Deployment.
+
+    A workload whose pods all fail has those instead, so that the advice about it stays.
+    """
     ready_nodes = {node.name for node in facts.nodes.known if node.ready is True}
-    serving = [
-        pod for pod in facts.pods.known if pod.ready and pod.is_terminating is not True and pod.node in ready_nodes
-    ]
+    placed = [pod for pod in facts.pods.known if pod.is_terminating is not True and pod.node in ready_nodes]
+    failing = [pod for pod in placed if not (pod.ready or pod.is_finished) and judge_pod(pod, facts).pod]
+    groups = _group(failing, facts) | _group((pod for pod in placed if pod.ready), facts)
+    members = {key_of(workload): workload.desired for workload in seen(facts.stateful_sets)}
+    return {key: _count_needed(facts, key, pods, members.get(key, 1)) for key, pods in groups.items()}
+
+
+def _group(pods: Iterable[Pod], facts: FactSet) -> dict[Key, list[Pod]]:
     peers: dict[Key, Key] = {}
     for _, daemons in StorageDaemons(facts).groups:
         peers |= {_name_workload(pod): _name_workload(daemons[0]) for pod in daemons}
     groups = defaultdict[Key, list[Pod]](list)
-    for (_, owner, _), alike in groupby(serving, attrgetter("namespace", "owner", "component")):
-        pods = list(alike)
+    for (_, owner, _), neighbours in groupby(pods, attrgetter("namespace", "owner", "component")):
+        alike = list(neighbours)
         if owner is None:
-            groups.update((_name_workload(pod), [pod]) for pod in pods)
+            groups.update((_name_workload(pod), [pod]) for pod in alike)
         elif owner.kind != "Job":
-            key = _name_workload(pods[0])
-            groups[peers.get(key, key)] += pods
-    members = {key_of(workload): workload.desired for workload in seen(facts.stateful_sets)}
-    return {key: _count_needed(facts, key, pods, members.get(key, 1)) for key, pods in groups.items()}
+            key = _name_workload(alike[0])
+            groups[peers.get(key, key)] += alike
+    return groups
 
 
 def _name_workload(pod: Pod) -> Key:

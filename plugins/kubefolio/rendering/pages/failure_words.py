@@ -12,6 +12,7 @@ OUTCOMES: dict[Outcome, str] = {
     "runs": mark("Keeps running"),
 }
 TITLES: dict[Reason, str] = {
+    "already-down": mark("Already down"),
     "data": mark("Its data is only here"),
     "pinned": mark("No other node suits it"),
     "anti-affinity": mark("Anti-affinity"),
@@ -26,6 +27,7 @@ TITLES: dict[Reason, str] = {
 }
 """Other reasons go by their outcome."""
 EXPLANATIONS: dict[Reason, str] = {
+    "already-down": mark("One of its workloads has failed, and has no working pod now."),
     "data": mark("No other node can provide its volume."),
     "pinned": mark("Selectors, affinity or taints rule out the remaining nodes."),
     "anti-affinity": mark("Each suitable node is too close to a pod that it must avoid."),

@@ -13,7 +13,7 @@ from kubefolio.model.applications import Application, applications
 from kubefolio.model.dependencies.edges import software_id
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.failure.advice import advise
-from kubefolio.model.failure.losses import find_needs
+from kubefolio.model.failure.losses import find_needs, forecast_failures
 from kubefolio.model.failure.remedies import is_release_unread, is_set_already
 from kubefolio.model.failure.replicas import group_replicas
 from kubefolio.model.makers import judge_maker
@@ -106,7 +106,10 @@ def describe_advice(facts: FactSet) -> AdviceList | None:
         position = kinds.index("room")
         rows[position:position] = _list_cordons(facts, advice.steps[:position])
     rows += _list_holdouts(advice, subjects)
-    return AdviceList(rows, _describe_outcome(advice) if advice.steps else "")
+    sentences = [_describe_outcome(advice)] if advice.steps else []
+    if advice.steps and forecast_failures(facts).has_outage:
+        sentences.append(tr("These numbers assume that what's already down has been repaired."))
+    return AdviceList(rows, " ".join(sentences))
 
 
 def _list_cordons(facts: FactSet, steps: Iterable[Step]) -> Iterator[AdviceRow]:

@@ -12,10 +12,11 @@ from kubefolio.model.failure.fates import REASONS, is_of_database
 from kubefolio.model.failure.losses import Forecast, Loss, Outcome, forecast_failures, judge_fate
 from kubefolio.model.failure.needs import SharedProvider
 from kubefolio.model.failure.room import Amounts, measure_room
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.rendering.components.links import DEPENDENCIES, relative
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS, OUTCOMES, TITLES
-from kubefolio.rendering.pages.parts import format_more, format_size, join_known
+from kubefolio.rendering.pages.parts import format_more, format_size, join_known, name_first
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, tr_known, trn
 
@@ -118,6 +119,7 @@ def describe_failures(page_data: PageData) -> Failures | None:
         "It assumes that file shares and cloud disks survive, and that no write waits for a lost webhook or replica."
     )
     method += f" {survivors}"
+    method = " ".join((*_describe_present(page_data, forecast), method))
     if not page_data.site.shows_gaps:
         return Failures(f"{_count_survivors(forecast)} {method}")
     writer = _Writer(page_data, forecast)
@@ -130,6 +132,19 @@ def describe_failures(page_data: PageData) -> Failures | None:
         nodes=writer.list_losses(nodes),
         zones=writer.list_losses(zones) if zones else None,
     )
+
+
+def _describe_present(page_data: PageData, forecast: Forecast) -> Iterator[str]:
+    """Yield sentences on what's down before any simulated failure."""
+    if nodes := sorted(list_nodes_down(page_data.facts)):
+        yield trn(
+            "The node {names} is already down, so this is about one more failure.",
+            "The nodes {names} are already down, so this is about one more failure.",
+            len(nodes),
+            names=name_first(nodes, MAX_DETAILED),
+        )
+    if forecast.has_outage:
+        yield tr("Some workloads are already down, and count in each failure.")
 
 
 def _describe_scope(running: int, total: int) -> str:
