@@ -1,0 +1,1 @@
+"""Break one thing at a time."""
