@@ -28,8 +28,8 @@ class NodeTotal(NamedTuple):
 
 def add_up_sizes(sizes: Iterable[tuple[float, bool]]) -> float:
     """Return what nodes have together, given each one's size and `is_container`. Containers share one host."""
-    machines = []
-    containers = []
+    machines: list[float] = []
+    containers: list[float] = []
     for size, is_container in sizes:
         (containers if is_container else machines).append(size)
     return exact_sum([*machines, max(containers, default=0)])  # the same in any order, and aliases change the order
