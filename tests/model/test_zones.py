@@ -15,6 +15,7 @@ from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.facts.routing import TunnelConfiguration, TunnelRule
 from kubefolio.integrations.shared.addresses import zone_of
 from kubefolio.model.applications import applications
+from kubefolio.model.reach.statements import NOT_LISTED
 from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
 from tests.scenarios.objects import U, found
@@ -39,7 +40,10 @@ def route(*gateways: str) -> dict[str, Any]:
 def zone(*objects: dict[str, Any]) -> str:
     """Return the zone of the application `web` in a cluster with these objects."""
     world = read_objects((deployment("web/web"), service("web/web"), *objects))
-    return next(one.zone for one in applications(answered(world)) if one.name == "web")
+    (web,) = (one for one in applications(world) if one.name == "web")
+    if getattr(web.exposure, "reason", None) == NOT_LISTED:  # nothing but a private address is in doubt
+        (web,) = (one for one in applications(answered(world)) if one.name == "web")
+    return web.zone
 
 
 @pytest.mark.parametrize(

@@ -189,6 +189,8 @@ class Route(Tracked, frozen=True):
     """Of an Ingress; None for other routes, and if it wasn't recorded."""
     host_aliases: Private[tuple[Untrusted, ...]] = ()
     """Further names for its hosts, which only ingress-nginx heeds."""
+    side_backends: Private[tuple[Backend, ...]] = ()
+    """Other Services that get some of its requests: mirrors, and ingress-nginx's `default-backend`."""
     redirects: Private[bool | None] = None
     """Whether ingress-nginx answers every request with a redirect."""
     links: Private[Links] = ()

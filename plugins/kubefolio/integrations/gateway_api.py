@@ -5,6 +5,8 @@ from collections.abc import Iterator, Sequence
 
 from kubefolio.facts.details import ConfigUse
 from kubefolio.facts.exposure import Backend
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
 from kubefolio.facts.network import GatewayListener
 from kubefolio.facts.routing import Branch, ParentRef, RoutePath, RouteRule
 from kubefolio.integrations import external_dns
@@ -13,6 +15,7 @@ from kubefolio.integrations.shared.addresses import split_list
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.common import LABELS, ConditionWire, Kind
 from kubefolio.integrations.shared.decode import Conversion, Text, Wire, constant, convert
+from kubefolio.integrations.shared.entrances import Upstream
 from kubefolio.integrations.shared.routes import (
     ADDRESS_ANNOTATIONS,
     NAMESPACE,
@@ -52,8 +55,13 @@ class _ExtensionWire(_KindWire):
     name: str = ""
 
 
+class _MirrorWire(Wire):
+    backend_ref: NamedWire | None = None
+
+
 class _FilterWire(Wire):
     extension_ref: _ExtensionWire | None = None
+    request_mirror: _MirrorWire | None = None
 
 
 class _RuleWire(Wire):
@@ -186,6 +194,11 @@ def _read_rules(
     return tuple(read)
 
 
+def _read_mirrors(namespace: str | None, rules: list[_HttpRuleWire] | None) -> tuple[Backend, ...]:
+    mirrors = (step.request_mirror for rule in rules or () for step in rule.filters or () if step.request_mirror)
+    return backends(namespace, [mirror.backend_ref for mirror in mirrors if mirror.backend_ref])
+
+
 def _read_paths(namespace: str | None, rule: _HttpRuleWire) -> Iterator[RoutePath]:
     targets = read_targets(namespace, rule.backend_refs or ())
     for match in rule.matches or [_MatchWire()]:
@@ -272,8 +285,20 @@ def _describe_http_route(rules: object) -> dict[str, str | Conversion]:
     types = [str, list[str], rules, list[_ParentStatusWire]]
     return GATEWAY_ROUTE | {
         "backends": _backends_in(rules),
+        "side_backends": convert(_read_mirrors, NAMESPACE, "spec.rules", types=[str, rules]),
         "rules": convert(_read_rules, NAMESPACE, "spec.hostnames[]", "spec.rules", "status.parents", types=types),
     }
+
+
+def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
+    """Yield the backends of kinds that aren't read, such as Envoy Gateway's Backend, which can name any Service."""
+    relays = {Backend(relay.namespace, relay.name) for relay in seen(facts.traefik_services)}
+    for route in seen(facts.http_routes, facts.grpc_routes, facts.tls_routes, facts.tcp_routes, facts.udp_routes):
+        paths = [*route.paths, *(path for rule in route.rules for path in rule.paths)]
+        services = {target.backend for path in paths for target in path.targets}
+        for backend in route.backends if paths else ():  # an older snapshot doesn't tell the kinds
+            if backend not in services and backend not in relays and "@" not in backend.service:
+                yield Upstream(backend)
 
 
 INTEGRATION = Integration(
@@ -318,4 +343,5 @@ INTEGRATION = Integration(
     ),
     list_entrances=list_entrances,
     list_attachments=list_attachments,
+    list_upstreams=list_upstreams,
 )

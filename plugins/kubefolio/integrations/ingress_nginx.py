@@ -10,15 +10,15 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Clients
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
-from kubefolio.facts.network import Route
+from kubefolio.facts.network import Route, Service, ServicePort
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer
 from kubefolio.integrations.shared.addresses import classify_clients, split_list
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import ChartClass, KnownChart
 from kubefolio.integrations.shared.decode import Text, convert
-from kubefolio.integrations.shared.entrances import Attachment, Entrance, Guard, find_controllers, list_rules
-from kubefolio.integrations.shared.routes import BASIC_AUTH, name_external_auth
+from kubefolio.integrations.shared.entrances import Attachment, Entrance, Guard, Upstream, find_controllers, list_rules
+from kubefolio.integrations.shared.routes import BASIC_AUTH, NAMESPACE, name_external_auth, services
 
 _ANNOTATION = "metadata.annotations[nginx.ingress.kubernetes.io/{}]"
 _DENIES_ALL = re.compile(r"\bdeny\s+all\b|\$remote_addr\s+!|0\.0\.0\.0/[01]\b")
@@ -26,6 +26,8 @@ _DENIALS = ("denylist-source-range", "configuration-snippet", "server-snippet")
 _REDIRECTS = tuple(map(_ANNOTATION.format, ("permanent-redirect", "temporal-redirect")))
 _STREAM_PORT = re.compile(r"(.+-)?[0-9]+-(tcp|udp)")
 """How its chart names the ports for `tcp` and `udp`."""
+_OWN_PORTS = (80, 443, 8443, 10254)
+_OWN_PORT_NAME = re.compile(r"https?\b|web|metrics|prometheus|health")
 _BYPASSES = tuple(map(_ANNOTATION.format, ("ssl-passthrough", "canary")))
 """With one of these, the Ingress's own allow list and sign-in may not apply."""
 _IMITATED = Missing("Traefik serves it in place of ingress-nginx, and may ignore its allow list", "undecidable")
@@ -73,6 +75,12 @@ def _read_aliases(annotation: str | None) -> tuple[Text, ...]:
 
 
 HOST_ALIASES = convert(_read_aliases, _ANNOTATION.format("server-alias"))
+DEFAULT_BACKEND = convert(
+    lambda namespace, name: services(namespace, [], name),
+    NAMESPACE,
+    _ANNOTATION.format("default-backend"),
+    types=[str, str],
+)
 REDIRECTS = convert(lambda *urls: any(urls), *_REDIRECTS, types=[str, str])
 
 
@@ -104,24 +112,41 @@ def _index_aliases(facts: FactSet) -> Mapping[object, list[Text]]:
     return by_server
 
 
+def _list_stream_ports(controller: Service) -> list[int]:
+    """Return the ports that a controller's Service opens for TCP or UDP. Only its ConfigMap tells where they lead."""
+    if controller.type == "ClusterIP":
+        return []
+    return [port.port for port in controller.ports if _is_stream_port(port)]
+
+
+def _is_stream_port(port: ServicePort) -> bool:
+    is_own = port.port in _OWN_PORTS or port.target in map(str, _OWN_PORTS) or _OWN_PORT_NAME.search(port.name)
+    return bool(_STREAM_PORT.fullmatch(port.name)) or not (is_own or _OWN_PORT_NAME.search(port.target))
+
+
 @once
 def list_stream_targets(facts: FactSet) -> set[Backend]:
-    """Return the Services with a port that it opens for TCP or UDP. Only its ConfigMap tells which one gets it."""
-    controllers = [service for service in find_controllers(facts, "nginx") if service.type != "ClusterIP"]
-    numbers: set[int] = set()
-    for controller in controllers:
-        numbers.update(port.port for port in controller.ports if _STREAM_PORT.fullmatch(port.name))
+    """Return the likeliest targets of its ports for TCP and UDP: the Services with the same port."""
+    controllers = find_controllers(facts, "nginx")
+    numbers = {number for controller in controllers for number in _list_stream_ports(controller)}
     targets = (service for service in seen(facts.services) if any(port.port in numbers for port in service.ports))
     return {Backend(service.namespace, service.name) for service in targets if service not in controllers}
+
+
+def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
+    """Yield each controller with a port for TCP or UDP, which can lead to any port of any Service."""
+    for controller in filter(_list_stream_ports, find_controllers(facts, "nginx")):
+        yield Upstream(Backend(controller.namespace, controller.name))
 
 
 def list_guards(_facts: FactSet, attachment: Attachment) -> Iterator[Guard]:
     """Yield what the annotations of an Ingress put in front of it."""
     route = attachment.route
     entrance = attachment.entrance
+    is_imitated = entrance.product == "traefik" and "nginx" in f"{entrance.class_name} {entrance.name}"
     if route.kind == "Ingress" and may_run(entrance):
         yield Guard(route.sign_in, route.clients or "any")
-    elif entrance.product == "traefik" and "nginx" in entrance.class_name and route.clients in ("private", "listed"):
+    elif is_imitated and route.clients in ("private", "listed"):
         yield Guard(unread=_IMITATED)
 
 
@@ -136,6 +161,7 @@ INTEGRATION = Integration(
     understood=(
         "The Ingress annotations for server aliases, sign-in and IP allow lists, but not the controller's ConfigMaps."
     ),
+    list_upstreams=list_upstreams,
     list_guards=list_guards,
     charts=(KnownChart(name="ingress-nginx", list_proxy_classes=_CLASS),),
 )

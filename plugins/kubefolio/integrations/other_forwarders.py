@@ -1,5 +1,6 @@
 """Tunnels and proxies whose rules aren't read. While one runs, nothing is known to be closed."""
 
+from kubefolio.integrations.other_proxies import list_upstreams
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.entrances import describe_forwarder
 
@@ -25,4 +26,5 @@ INTEGRATION = Integration(
     name="Other tunnels and proxies",
     understood=f"kubefolio notices these, but you have to state which applications they expose: {_NAMES}.",
     forwarders=FORWARDERS,
+    list_upstreams=list_upstreams,
 )

@@ -17,7 +17,7 @@ from kubefolio.model.applications import (
     may_have_dead_end,
 )
 from kubefolio.model.declared import check_unread
-from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, is_only_entrance
+from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, find_public_doubt, is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.status.other_workloads import list_other_failures
 from kubefolio.model.verdict import NotKnown, Verdict
@@ -100,8 +100,8 @@ def _count_on_internet(facts: FactSet) -> Value:
     every = (*applications(facts), *list_exposed_apart(facts))
     counted = [application for application in every if not is_only_entrance(application.ways)]
     for application in counted:
-        if isinstance(application.exposure, NotKnown):
-            return application.exposure.reason
+        if reason := find_public_doubt(application.exposure, application.ways):
+            return reason
     count = sum(application.zone == "internet" for application in counted)
     if not count and not can_rule_out_internet(facts, (application.exposure for application in every)):
         return NO_ANSWER
@@ -168,8 +168,8 @@ MEASURES = (
         "applications.internet",
         "Applications open to the internet",
         "Applications that are reachable from the internet, according to the cluster's objects or the owner. Gateways "
-        "don't count, but a folder with only a route out of the cluster does. It isn't measured while any "
-        "application's exposure is unknown.",
+        "don't count, but a folder with only a route out of the cluster does. It isn't measured while the "
+        "internet may reach another application, and 0 needs the owner's word.",
         _count_on_internet,
         adds_up=True,
     ),

@@ -41,7 +41,7 @@ def run_split(proxy, address=PUBLIC, stated=None, **paths):
         ("shop-oauth2-proxy", {}, "internet"),
         ("anubis", {}, "unknown"),
         (OUTPOST, {"public_path": "/outpost.goauthentik.io"}, "network"),
-        (OUTPOST, {"private_path": "/admin"}, "network"),
+        (OUTPOST, {"private_path": "/admin"}, "unknown"),
     ],
 )
 def test_a_host_that_is_public_through_another_service_is_not_private(proxy, paths, zone):

@@ -19,6 +19,7 @@ from kubefolio.integrations.shared.entrances import hop
 from kubefolio.model.reach.declared import as_cluster
 from kubefolio.model.reach.ports import list_declared_on_nodes
 from kubefolio.model.reach.split_hosts import MAY_BE_PASSED_ON
+from kubefolio.model.reach.upstreams import BEHIND_PROXY
 from kubefolio.model.reach.ways_in import WayIn
 from kubefolio.model.zones import has_only_git
 
@@ -102,6 +103,8 @@ def _describe_route(row: WayIn) -> Iterator[str]:
 def _describe_service(way: Way, service: Service | None) -> Iterator[str]:
     if way.reason == MAY_BE_PASSED_ON:
         yield "its host is public at another Service"
+    elif way.reason == BEHIND_PROXY:
+        yield "may be behind a proxy"
     elif way.through == "tailnet":
         yield "Tailscale"
     elif way.through == "tunnel":

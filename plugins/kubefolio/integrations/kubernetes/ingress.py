@@ -9,7 +9,7 @@ from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service
 from kubefolio.integrations import cloudflare_tunnel, ingress_nginx, tailscale
-from kubefolio.integrations.shared.addresses import find_service
+from kubefolio.integrations.shared.addresses import find_service, zone_of
 from kubefolio.integrations.shared.entrances import (
     Attachment,
     Detachment,
@@ -29,7 +29,7 @@ from kubefolio.integrations.traefik.assumed import (
     name_class,
     takes_classless,
 )
-from kubefolio.integrations.traefik.instances import list_instances
+from kubefolio.integrations.traefik.instances import list_instances, list_nginx_stand_ins
 from kubefolio.integrations.traefik.routers import serve_ingress
 
 _NO_STATUS = Missing("its controller has given an address to other Ingresses, but not to this one", "undecidable")
@@ -53,6 +53,11 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
         yield from by_traefik
         if by_traefik and not _has_second_controller(facts, ingress):
             continue
+        stand_ins = list_nginx_stand_ins(facts, entrance.name)
+        for stand_in in stand_ins:
+            yield from (Attachment(ingress, rule, stand_in, ingress.tls or None) for rule in list_rules(ingress))
+        if stand_ins and not _has_other_way(entrance, stand_ins):
+            continue
         if ingress.redirects and entrance.product == "nginx":
             yield Detachment(ingress, _ONLY_REDIRECTS, is_mistake=False)
             continue
@@ -60,6 +65,14 @@ def list_attachments(facts: FactSet) -> Iterator[Attachment | Detachment]:
             yield Detachment(ingress, _ABSENT_CLASS)
             continue
         yield from _attach(facts, ingress, entrance)
+
+
+def _has_other_way(entrance: Entrance, stand_ins: list[Entrance]) -> bool:
+    """Return whether an Ingress that Traefik has taken over is also served elsewhere, as during a migration."""
+    of_traefik = {service for stand_in in stand_ins for service in stand_in.services}
+    if entrance.services:
+        return not of_traefik.issuperset(entrance.services)
+    return any(zone_of(address) != "network" for address in entrance.addresses) or not of_traefik
 
 
 def _names_absent_class(facts: FactSet, ingress: Route, entrance: Entrance) -> bool:
@@ -147,6 +160,10 @@ def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:
     written = "".join(ingress.parents)
     class_name = "traefik" if not written and takes_classless(facts) else name_class(facts, written)
     services = add_siblings(facts, find_listening(facts, ingress.addresses)) or find_controllers(facts, class_name)
+    product = name_product(_index_controllers(facts).get(written, ""), class_name, services)
+    aliases = list_class_aliases(facts, class_name)
+    if product == "traefik" and class_name == "nginx" and not aliases:  # only its address shows who has taken over
+        aliases = (("class", "traefik"),)
     return Entrance(
         "class",
         written,
@@ -156,8 +173,8 @@ def _find_entrance(facts: FactSet, ingress: Route) -> Entrance:
         class_name=class_name,
         scheme=ingress.scheme,
         zone="internet" if class_name == cloudflare_tunnel.INGRESS_CLASS else tailscale.find_zone(ingress),
-        aliases=list_class_aliases(facts, class_name),
-        product=name_product(_index_controllers(facts).get(written, ""), class_name, services),
+        aliases=aliases,
+        product=product,
     )
 
 

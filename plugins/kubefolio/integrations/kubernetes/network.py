@@ -254,6 +254,7 @@ _INGRESS: dict[str, str | Conversion] = ROUTE | {
     "entry_points": convert(split_list, traefik.ANNOTATION.format("entrypoints"), types=[str]),
     "sign_in": ingress_nginx.SIGN_IN,
     "host_aliases": ingress_nginx.HOST_ALIASES,
+    "side_backends": ingress_nginx.DEFAULT_BACKEND,
     "redirects": ingress_nginx.REDIRECTS,
     "clients": convert(_read_ingress_clients, *_CLIENTS, types=[str] * len(_CLIENTS)),
     "class_name": "spec.ingressClassName",

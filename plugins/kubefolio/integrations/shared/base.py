@@ -10,7 +10,7 @@ from kubefolio.facts.values import Body
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.shared.charts import KnownChart
 from kubefolio.integrations.shared.common import Kind
-from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance, Forwarder, Guard
+from kubefolio.integrations.shared.entrances import Attachment, Detachment, Entrance, Forwarder, Guard, Upstream
 from kubefolio.integrations.shared.evidence import (
     BackupCopy,
     BackupDoubt,
@@ -111,6 +111,7 @@ class Integration:
     list_attachments: Callable[[FactSet], Iterable[Attachment | Detachment]] = _no_evidence
     list_relays: Callable[[FactSet], Iterable[tuple[Backend, Backend]]] = _no_evidence
     """What a route can name instead of a Service, each with a Service that it leads to."""
+    list_upstreams: Callable[[FactSet], Iterable[Upstream]] = _no_evidence
     list_guards: Callable[[FactSet, Attachment], Iterable[Guard]] = _no_evidence
     describe_metrics: Callable[[FactSet], Iterable[RequestMetrics]] = _no_evidence
     """How its gateways count requests; at most one."""

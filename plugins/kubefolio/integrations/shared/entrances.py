@@ -118,6 +118,16 @@ class Guard:
 
 
 @frozen
+class Upstream:
+    """A Service to which a proxy may pass requests on, by a setting that isn't a route."""
+
+    proxy: Backend
+    """The proxy's Service, or what a route names in place of a Service."""
+    service: Backend | None = None
+    """None if the setting can't be read, so that it may be any."""
+
+
+@frozen
 class Forwarder:
     """Software that can lead to any Service, by rules that aren't among the objects that are read.
 

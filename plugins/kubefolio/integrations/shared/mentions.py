@@ -154,7 +154,10 @@ def _search_line(line: str, key: str) -> Iterator[tuple[Rule, str]]:
         value = assignment["value"]
         if _is_ignored(key):
             return
-    if _SECRET_KEY.search(key):
+    if key == "default-backend-service":  # ingress-nginx takes NAMESPACE/NAME, or a variable for its own namespace
+        namespace, _, service = value.partition("/")
+        yield "address", service if "$" in namespace else f"{service}.{namespace}.svc"
+    elif _SECRET_KEY.search(key):
         yield from (("credentials", service) for service in _list_databases(value))
     elif _names_issuer(key, value):
         yield from (("issuer", host) for host in list_url_hosts(value) or _list_addresses(value, key))

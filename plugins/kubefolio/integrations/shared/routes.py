@@ -18,6 +18,7 @@ ROUTE: dict[str, str | Conversion] = {
         ("ways", "parent_refs", "rules", "labels", "dns_targets", "delegates", "entry_points"), constant(())
     ),
     "host_aliases": constant(()),
+    "side_backends": constant(()),
     "uses": constant(()),
     "paths": constant(()),
     "served_rules": constant(()),

@@ -43,6 +43,7 @@ from kubefolio.integrations.shared.routes import (
 )
 from kubefolio.integrations.traefik import assumed, middlewares
 from kubefolio.integrations.traefik.chart import CHART
+from kubefolio.integrations.traefik.instances import list_upstreams
 from kubefolio.integrations.traefik.matchers import SYNTAXES, parse_match
 from kubefolio.integrations.traefik.metrics import describe_metrics, hash_match
 from kubefolio.integrations.traefik.routers import list_attachments, list_entrances
@@ -303,6 +304,7 @@ INTEGRATION = Integration(
     list_entrances=list_entrances,
     list_attachments=list_attachments,
     list_relays=list_relays,
+    list_upstreams=list_upstreams,
     list_guards=list_guards,
     describe_metrics=describe_metrics,
     charts=(CHART,),

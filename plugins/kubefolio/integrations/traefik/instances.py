@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from functools import cached_property
 
+from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Gateway, Route, Service
@@ -10,14 +11,17 @@ from kubefolio.facts.proxies import EntryPoint, Provider, Traefik
 from kubefolio.facts.selector import parse_selector
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.shared.decode import Text
-from kubefolio.integrations.shared.entrances import Entrance, hop
+from kubefolio.integrations.shared.entrances import Entrance, Upstream, hop
 
 CRD = "kubernetescrd"
 INGRESS = "kubernetesingress"
 GATEWAY = "kubernetesgateway"
+NGINX = "kubernetesingressnginx"
 INGRESS_CONTROLLER = "traefik.io/ingress-controller"
 GATEWAY_CONTROLLER = "traefik.io/gateway-controller"
 ADMIN_ENTRY_POINTS = ("traefik", "metrics")
+_NGINX_CONTROLLER = "k8s.io/ingress-nginx"
+_UNREAD_PROVIDERS = frozenset({"file", "http", "rest", "consul", "consulcatalog", "etcd", "redis", "zookeeper"})
 
 
 def watches(provider: Provider, namespace: str) -> bool:
@@ -62,6 +66,29 @@ class Instance:
         return [name for name in names if provider.class_name in ("", name)]
 
     @cached_property
+    def nginx_classes(self) -> set[str]:
+        """Return the classes that it serves in place of ingress-nginx."""
+        provider = self.providers.get(NGINX)
+        if provider is None:
+            return set()
+        taken_over = (entry for entry in seen(self._facts.ingress_classes) if entry.controller == _NGINX_CONTROLLER)
+        return {provider.class_name or "nginx", *(entry.name for entry in taken_over)}
+
+    def describe_as_nginx(self, class_name: str) -> Entrance:
+        """Return the entrance at which it serves one of `nginx_classes`, with all its other names."""
+        points = [point for point in self.choose_entry_points(()) if point.name not in ADMIN_ENTRY_POINTS]
+        services = tuple(service for service in self.services if any(find_ports(service, each) for each in points))
+        aliases = {("class", "traefik"), *(alias for point in points for alias in self._list_aliases(point))}
+        return Entrance(
+            "class",
+            class_name,
+            services=services,
+            class_name=class_name,
+            aliases=tuple(sorted(aliases)),
+            product="traefik",
+        )
+
+    @cached_property
     def gateways(self) -> dict[str, Gateway]:
         """Return the Gateways that it serves, by `namespace/name`."""
         provider = self.providers.get(GATEWAY)
@@ -103,7 +130,7 @@ class Instance:
             return
         if point in self.choose_entry_points(()):
             yield "entrypoint", ""
-        for name in self._ingress_classes:
+        for name in (*self._ingress_classes, *sorted(self.nginx_classes)):
             yield "class", name
         if CRD in self.providers:
             yield "class", self.providers[CRD].class_name or "traefik"
@@ -133,6 +160,20 @@ def list_unread_services(facts: FactSet) -> set[Service]:
         if instance.workload.desired and not instance.settings.entry_points:
             services.update(instance.services)
     return services
+
+
+def list_nginx_stand_ins(facts: FactSet, class_name: str) -> list[Entrance]:
+    """Return the entrance of each Traefik that serves a class in place of ingress-nginx."""
+    running = (instance for instance in _list_all(facts) if instance.workload.desired)
+    return [instance.describe_as_nginx(class_name) for instance in running if class_name in instance.nginx_classes]
+
+
+def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
+    """Yield the Services of the Traefiks that have, or may have, routes outside the cluster's objects."""
+    for instance in _list_all(facts):
+        has_unread_routes = not instance.settings.entry_points or not _UNREAD_PROVIDERS.isdisjoint(instance.providers)
+        if instance.workload.desired and has_unread_routes:
+            yield from (Upstream(Backend(service.namespace, service.name)) for service in instance.services)
 
 
 def list_unread_entrances(facts: FactSet) -> Iterator[Entrance]:

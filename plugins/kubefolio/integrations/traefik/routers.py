@@ -21,6 +21,7 @@ from kubefolio.integrations.traefik.instances import (
     GATEWAY,
     GATEWAY_CONTROLLER,
     INGRESS_CONTROLLER,
+    NGINX,
     Instance,
     find_ports,
     list_instances,
@@ -76,7 +77,7 @@ def serve_ingress(facts: FactSet, ingress: Route) -> list[_Outcome]:
 
 
 def _has_no_other_controller(facts: FactSet, ingress: Route, instances: Sequence[Instance]) -> bool:
-    if facts.ingress_classes.gap() or any("kubernetesingressnginx" in instance.providers for instance in instances):
+    if facts.ingress_classes.gap() or any(NGINX in instance.providers for instance in instances):
         return False
     controllers: dict[str, str] = {entry.name: entry.controller for entry in seen(facts.ingress_classes)}
     class_name = "".join(ingress.parents)

@@ -2,13 +2,14 @@
 
 `wiring` knows what leads to what. `ports` judges addresses, `tunnels` the rules of tunnels, and `statements` the
 `exposure` option; `routes` combines them for a route. `survey` covers a whole cluster, and `declared` Git alone.
-`split_hosts` adds the paths through a proxy that gets an application's host.
+`split_hosts` adds the paths through a proxy that gets an application's host, and `upstreams` those that a proxy's
+own settings may open.
 `suggestions` writes the `exposure` option that would settle what isn't known.
 
 A path's zone is unknown if any of these could change it:
 
 - An unread kind, a Tailscale sidecar, or a tunnel whose rules are unread or differ between its replicas.
-- A firewall before public nodes or a public IPv6 address, or a router before a gateway with a name like `external`.
+- A firewall before public nodes or a public IPv6 address, or a router's forwarded port, until the owner has answered.
 - A cluster IP that Cilium's Ingress or an AWS target group may expose, or AWS security groups and ALB actions.
 - An allow list with public ranges or `ipStrategy.depth`, or behind something that hides the clients' addresses.
 - A route without an exact host, without the address that others have, or of a class that a public controller may serve.

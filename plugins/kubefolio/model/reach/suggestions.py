@@ -14,8 +14,9 @@ from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME, UNEXPLAINED_TARGET
-from kubefolio.model.reach.statements import NOT_LISTED, format_option, name_entry
+from kubefolio.model.reach.statements import EVERYTHING, NOT_LISTED, format_option, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
+from kubefolio.model.reach.upstreams import BEHIND_PRIVATE_PROXY, UNREAD_UPSTREAMS
 
 SOME_SERVICE = "service/NAMESPACE/NAME"
 _ABOUT_FORWARDING = (MAY_BE_FORWARDED, UNEXPLAINED_TARGET)
@@ -37,6 +38,8 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
 
 def _list_settling_entries(located: FactSet, way: Way) -> list[str]:
     """Return the entry for a path's gateway if the doubt is about all of that gateway, and otherwise narrower ones."""
+    if way.reason in (UNREAD_UPSTREAMS, BEHIND_PRIVATE_PROXY):
+        return [EVERYTHING]
     entrance = name_entry(way)
     exact = replace(way, hosts=tuple(host for host in way.hosts if "*" not in host))
     if way.reason == NO_ADDRESS and exact.hosts and entrance in _list_tunnelled_entrances(located):

@@ -3,6 +3,7 @@
 import dataclasses
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import product
 
 from msgspec.structs import replace
 
@@ -16,7 +17,8 @@ from kubefolio.facts.network import Gateway, Route, Service
 from kubefolio.facts.routing import ServedRule
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import KINDS, aws_load_balancer
-from kubefolio.integrations.shared.entrances import Attachment, Entrance, hop
+from kubefolio.integrations.shared.backends import index_services
+from kubefolio.integrations.shared.entrances import Attachment, Entrance, Upstream, hop
 from kubefolio.model.reach.dead_ends import check_service, drop_dead_ends, find_dead_backends
 from kubefolio.model.reach.ports import (
     CLOSED,
@@ -33,6 +35,7 @@ from kubefolio.model.reach.split_hosts import index_passed_on, list_root_backend
 from kubefolio.model.reach.statements import NOT_LISTED, Statements, list_names, name_entry
 from kubefolio.model.reach.suggestions import list_tailnet_entrances
 from kubefolio.model.reach.tunnels import Tunnel, find_port
+from kubefolio.model.reach.upstreams import ProxiedWays, list_upstreams
 from kubefolio.model.reach.wiring import Wiring, place_of
 
 UNREAD_ACTION = Missing("it may be the target of a load balancer action, which kubefolio doesn't read", "undecidable")
@@ -79,6 +82,24 @@ class Survey:
                 self._gateway_ways[step].append(way)
         self.passed_on = index_passed_on(map(self._settle, self._root_ways), self.statements)
         """The paths to each Service that lead through another one, such as a sign-in proxy."""
+        self._proxied = self._find_proxied_ways()
+
+    def _find_proxied_ways(self) -> ProxiedWays:
+        upstreams: list[Upstream] = []
+        if self._facts.deployments.was_asked:  # from Git alone, nothing is "inside only" anyway
+            has_forward_auth = any(way.sign_in for ways in self._route_ways.values() for way in ways)
+            upstreams += list_upstreams(self._facts, self._root_ways, has_forward_auth=has_forward_auth)
+            for route in self._route_ways:
+                upstreams += (Upstream(*pair) for pair in product(route.backends, route.side_backends))
+        proxies = {upstream.proxy for upstream in upstreams}
+        zones = {proxy: widest(map(self._settle, self._list_ways_to(proxy))).zone for proxy in proxies}
+        return ProxiedWays(upstreams, zones, self.statements)
+
+    def _list_ways_to(self, backend: Backend) -> Iterator[Way]:
+        if service := index_services(self._facts).get(backend):
+            yield from self._service_ways[service]
+        for route in {attachment.route for attachment in self._wiring.leading_to.get(backend, ())}:
+            yield from (way for way in self._route_ways[route] if way.through and backend in way.backends)
 
     def _judge_routes(self) -> None:
         for detachment in self._wiring.detachments:
@@ -141,6 +162,8 @@ class Survey:
         if ways and (reason := check_service(self._facts, place_of(service))):
             ways = [replace(way, is_dead_end=bool(way.through) and not way.is_entrance) for way in ways]
             ways += [_close(way, place_of(service), reason) for way in ways if way.is_dead_end]
+        if place_of(service) not in self.proxies:
+            ways += self._proxied.list_ways(place_of(service))
         return replace(service, zone=zone, ways=tuple(ways))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:

@@ -21,6 +21,7 @@ from kubefolio.model.reach.ports import ALLOW_LIST, MASQUERADED, widest
 from kubefolio.model.reach.split_hosts import MAY_BE_PASSED_ON
 from kubefolio.model.reach.statements import EVERYTHING, list_names, matches_host, name_entry, name_route
 from kubefolio.model.reach.suggestions import list_route_ways
+from kubefolio.model.reach.upstreams import BEHIND_PROXY
 from kubefolio.model.zones import has_only_git, locate, state_exposure, survey_of
 
 _NO_ANSWER = StatedExposure()
@@ -165,7 +166,7 @@ def _name_ways(facts: FactSet) -> Iterator[tuple[str, Way]]:
 
     proxies = set(map(_name_service, survey_of(facts).proxies))
     for way in _list_direct_ways(located):
-        if way.reason == MAY_BE_PASSED_ON:
+        if way.reason in (MAY_BE_PASSED_ON, BEHIND_PROXY):
             yield _name_service(way.backends[0]), way
         elif way.through == "nodes":
             yield f"workload/{way.hops[0].namespace}/{way.hops[0].name}", way

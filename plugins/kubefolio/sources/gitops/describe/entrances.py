@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from msgspec.structs import replace
@@ -15,6 +16,7 @@ from kubefolio.facts.workloads import Owner
 from kubefolio.integrations import FORWARDERS, KINDS, cloudflare_tunnel, external_dns, tailscale
 from kubefolio.integrations.listeners import MERGED_CLASS
 from kubefolio.integrations.shared.entrances import hop
+from kubefolio.integrations.traefik.chart import find_nginx_class
 from kubefolio.integrations.traefik.instances import INGRESS_CONTROLLER
 from kubefolio.sources.gitops.describe.network import ReleaseName, parse_declared, parse_object
 from kubefolio.sources.gitops.files import documents
@@ -129,13 +131,15 @@ def _find_traefiks(values: Sequence[Any], place: ReleaseName) -> list[DeclaredTr
     for chart_values in values:
         own = mapping(chart_values.get("traefik")) or chart_values
         is_named = "traefik" in place.name and "ingressClass" in own
-        if is_named or any(dotted(own, path) is not None for path in _TRAEFIK_SECTIONS):
+        nginx_class = find_nginx_class(partial(dotted, own))
+        if is_named or nginx_class or any(dotted(own, path) is not None for path in _TRAEFIK_SECTIONS):
             release = place.name if "traefik" in place.name else f"{place.name}-traefik"
             classes = (
                 dotted(own, "ingressClass.name") or own.get("fullnameOverride") or release,
                 dotted(own, "providers.kubernetesIngress.ingressClass"),
                 dotted(own, "providers.kubernetesCRD.ingressClass") or "traefik",
                 dotted(own, "gatewayClass.name"),
+                nginx_class,
             )
             traefiks.append(DeclaredTraefik(tuple(text(string(name)) for name in classes if string(name))))
     return traefiks
