@@ -25,6 +25,7 @@ _METER = Meter(
     duration=f"envoy_cluster_upstream_rq_time_sum{{{_OF_ROUTES}}}",
     unit_s=0.001,
     unclear=f'envoy_cluster_upstream_rq_xx{{{_OF_ROUTES}, envoy_response_code_class="5"}}',
+    refused=f'envoy_cluster_upstream_rq_xx{{{_OF_ROUTES}, envoy_response_code_class="4"}}',
 )
 _OF_ONE_BACKEND = re.compile(r"/backend/[0-9]+$")
 

@@ -41,6 +41,8 @@ class Meter:
     """Matchers for the requests whose client left before an answer. Empty if those only lack a time."""
     unclear: str = ""
     """Requests that may have failed, although `errors` lacks them."""
+    refused: str = ""
+    """Requests with a status from 400 to 498."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,6 +64,11 @@ class RequestMetrics:
     expected: Sequence[Labelled]
     list_forms: Callable[[str], Iterable[str]]
     """Yields a label as `expected` may have it, the most exact first: without the parts that no route shows."""
+
+
+def narrow(selector: str, matchers: str) -> str:
+    """Return a selector that has matchers, with further ones."""
+    return f"{selector.removesuffix('}')}, {matchers}}}"
 
 
 def pair_branches(route: Route) -> Iterator[tuple[RouteRule, Branch]]:

@@ -5,26 +5,36 @@ stays unobserved.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import cache
 from math import ceil
 from statistics import median_low
 from typing import NamedTuple
 
-from kubefolio.facts.base import Missing
-from kubefolio.facts.metrics import Query
+from kubefolio.facts.metrics import Query, Series
 from kubefolio.facts.series import API_SERVERS
-from kubefolio.facts.uptime import DAY_MIN, LOOKBACK_MIN, Span, Timeline, clip, join, list_gaps, overlay, time_of
-from kubefolio.integrations.shared.meters import Meter, RequestMetrics
+from kubefolio.facts.uptime import (
+    DAY_MIN,
+    LOOKBACK_MIN,
+    Span,
+    Timeline,
+    clip,
+    join,
+    list_gaps,
+    minute_of,
+    overlay,
+    time_of,
+)
+from kubefolio.integrations.shared.meters import Meter, RequestMetrics, narrow
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
-from kubefolio.sources.prometheus.store import MetricStore
+from kubefolio.sources.prometheus.store import MetricStore, QueryError, ask_whole
 from kubefolio.support.arithmetic import exact_sum
 
 TARGET = "instance, job, prometheus, prometheus_replica, replica"
 """The labels that tell the scrapes of processes apart."""
 LEAST_ERRORS = 3
 """Fewer errors are no sign of an outage."""
-_USUAL_ERRORS = 0.05
+USUAL_ERRORS = 0.05
 """A service that's up may answer this share of its requests with an error, beyond its usual ones."""
 _EARLIER_DAYS = 5
 """So many days show the usual requests at the hours of a gap."""
@@ -50,6 +60,13 @@ class CountedRequests(NamedTuple):
     errors: float = 0
     checks: float = 0
     """Those of the blackbox exporter, which only sends requests when it's scraped."""
+    refused: float = 0
+    """Those with a status from 400 to 498."""
+
+    @property
+    def good(self) -> float:
+        """The requests that were neither refused nor may have failed."""
+        return max(0, self.requests - self.failed - self.refused)
 
     @property
     def visits(self) -> float:
@@ -82,24 +99,25 @@ class Counters:
 
     def _ask(self, minute: int) -> _Counts:
         self._asked += 1
-        for meter in self._metrics.meters if self._asked <= _MOST_MINUTES else ():
+        try:
+            return self._ask_steps(minute).get(minute, {}) if self._asked <= _MOST_MINUTES else {}
+        except QueryError:  # the gap stays unobserved
+            return {}
+
+    def _ask_steps(self, end: int, window_min: int = 0, step_min: int = 0) -> dict[int, _Counts]:
+        """Return the counts at a minute, and at each step of a window before it; or raise QueryError."""
+        for meter in self._metrics.meters:
             promql = " or ".join(self._select_parts(meter))
-            result = self._store.ask(Query("counts", promql, ("destination", "instance", "part")), time_of(minute))
-            if isinstance(result.series, Missing) or result.warnings:
-                break
-            counts: _Counts = defaultdict(float)
-            for series in result.series:
-                labels = defaultdict[str, str](str, series.labels)
-                field = labels["part"].partition(" ")[0]
-                growth = exact_sum(point.value for point in series.points)
-                counts[labels["instance"], labels["destination"], field] += growth
-            if counts:
+            labels = ("destination", "instance", "part")
+            query = Query("counts", promql, labels, window_s=window_min * 60, step_s=step_min * 60)
+            if counts := _add_counts(ask_whole(self._store, query, time_of(end))):
                 return counts
         return {}
 
     def _select_parts(self, meter: Meter) -> Iterator[str]:
-        failed = [f"{meter.timed.removesuffix('}')}, {matchers}}}" for matchers in meter.failures] or [meter.unclear]
-        for field, selectors in {"requests": meter.requests, "failed": failed, "errors": [meter.errors]}.items():
+        failed = [narrow(meter.timed, matchers) for matchers in meter.failures] or [meter.unclear]
+        fields = {"requests": meter.requests, "failed": failed, "errors": [meter.errors], "refused": [meter.refused]}
+        for field, selectors in fields.items():
             for number, selector in enumerate(filter(None, selectors)):
                 of_scrapes = f"sum by (destination, {TARGET}) ({copy_destination(selector, self._metrics.label)})"
                 of_processes = f"max by (destination, instance) ({of_scrapes})"
@@ -108,26 +126,45 @@ class Counters:
     def _grow(self, start: int, end: int) -> dict[str, CountedRequests] | None:
         """Return the requests for each destination; None unless the same processes counted all the time."""
         first = self._at(start)
-        last = self._at(end) if first else {}
-        if not last or {key[0] for key in first} != {key[0] for key in last} or self._has_restarted(start, end):
-            return None
-        sums = defaultdict[str, dict[str, float]](lambda: defaultdict(float))
-        reset = set()
-        for key in first.keys() | last.keys():
-            _, destination, field = key
-            growth = last.get(key, 0) - first.get(key, 0)
-            sums[destination][field] += growth
-            if growth < 0:  # Traefik also forgets the counters of a route that it drops
-                reset.add(destination)
-        kept = {
-            destination: CountedRequests(**fields) for destination, fields in sums.items() if destination not in reset
-        }
-        return kept or None
+        growth = _subtract_counts(first, self._at(end)) if first else {}
+        return growth if growth and not self._has_restarted(start, end) else None
+
+    def grow_by_slot(self, slots: range) -> Iterator[tuple[int, dict[str, CountedRequests]]]:
+        """Yield the first minute of each slot, with the known requests for each destination; or raise QueryError."""
+        counts = self._ask_steps(slots.stop, slots.stop - slots.start, slots.step)
+        for slot in slots:
+            yield slot, _subtract_counts(counts.get(slot, {}), counts.get(slot + slots.step, {}))
 
     def _has_restarted(self, start: int, end: int) -> bool:
         signs = " or ".join(self._metrics.signs)
         promql = f"({self._metrics.start_time}) > {start * 60} and on (instance, job) ({signs})"
         return self._store.ask(Query("restarts", promql), time_of(end)).series != ()
+
+
+def _add_counts(answer: Iterable[Series]) -> dict[int, _Counts]:
+    """Return the counts at each minute of an answer."""
+    counts = defaultdict[int, _Counts](lambda: defaultdict(float))
+    for series in answer:
+        labels = defaultdict[str, str](str, series.labels)
+        key = (labels["instance"], labels["destination"], labels["part"].partition(" ")[0])
+        for point in series.points:
+            counts[minute_of(point.at)][key] += point.value
+    return counts
+
+
+def _subtract_counts(first: _Counts, last: _Counts) -> dict[str, CountedRequests]:
+    """Return the requests for each destination whose counters weren't reset; none if the processes differ."""
+    if {key[0] for key in first} != {key[0] for key in last}:
+        return {}
+    sums = defaultdict[str, dict[str, float]](lambda: defaultdict(float))
+    reset = set()
+    for key in first.keys() | last.keys():
+        _, destination, field = key
+        growth = last.get(key, 0) - first.get(key, 0)
+        sums[destination][field] += growth
+        if growth < 0:  # Traefik also forgets the counters of a route that it drops
+            reset.add(destination)
+    return {destination: CountedRequests(**fields) for destination, fields in sums.items() if destination not in reset}
 
 
 def add_growth(parts: Collection[CountedRequests]) -> CountedRequests | None:
@@ -179,7 +216,7 @@ def _judge(gap: range, minutes: float, growth: CountedRequests, usual: CountedRe
     errors = min(failed, growth.errors - usual.errors * scale)
     up_min = minutes * (1 - failed / growth.requests)
     down_min = minutes * errors / growth.requests
-    if down_min < 1 or errors < max(LEAST_ERRORS, _USUAL_ERRORS * growth.requests):
+    if down_min < 1 or errors < max(LEAST_ERRORS, USUAL_ERRORS * growth.requests):
         down_min = 0
     known_min = round(up_min + down_min)
     if not known_min:

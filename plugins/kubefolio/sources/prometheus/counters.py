@@ -9,6 +9,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import HOUR_MIN, LOOKBACK_MIN, Span, Timeline, clip, list_gaps, overlay, time_of
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
+from kubefolio.sources.prometheus.pauses import is_gatus
 from kubefolio.sources.prometheus.store import MetricStore
 from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.support.arithmetic import exact_sum
@@ -26,8 +27,7 @@ def settle_gaps(store: MetricStore, series: Mapping[Labels, Timeline], asked: ra
     """Return the timelines of probes, with the gaps among the asked minutes filled where Gatus went on checking."""
     gaps: dict[Labels, list[range]] = {}
     for labels, timeline in series.items():
-        is_gatus = any(name == "name" for name, _ in labels)
-        if is_gatus and (spans := clip(timeline, asked.start, asked.stop)):
+        if is_gatus(labels) and (spans := clip(timeline, asked.start, asked.stop)):
             gaps[labels] = list(list_gaps(spans, spans[0].start, spans[-1].end))
     latest = sorted(set[range]().union(*gaps.values()), key=lambda gap: (gap.stop, gap.start))[-MOST_GAPS:]
     counters = _Counters(store)

@@ -11,8 +11,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.uptime import DAY_MIN, Timeline, combine, count_observed, intersect, minute_of, subtract
 from kubefolio.integrations.shared.backends import index_pod_selectors
-from kubefolio.sources.prometheus.requests import ask_whole_minutes
-from kubefolio.sources.prometheus.store import MetricStore
+from kubefolio.sources.prometheus.store import MetricStore, ask_whole_minutes
 
 
 def _group_services(of_endpoints: str, of_slices: str) -> str:

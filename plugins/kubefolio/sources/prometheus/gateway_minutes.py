@@ -18,8 +18,10 @@ from kubefolio.sources.prometheus.catch_up import (
     copy_destination,
 )
 from kubefolio.sources.prometheus.gaps import MOST_GAPS
-from kubefolio.sources.prometheus.probes import parse_probe
-from kubefolio.sources.prometheus.requests import GatewayCounters, ask_whole, ask_whole_minutes
+from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
+from kubefolio.sources.prometheus.requests import GatewayCounters
+from kubefolio.sources.prometheus.store import ask_whole, ask_whole_minutes
+from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.support.arithmetic import exact_sum
 
 _FAILING_MIN = 30
@@ -30,7 +32,8 @@ _MOST_ERRORS = 0.9
 class GatewayMinutes:
     """The counters of one gateway, by host. Its methods can raise QueryError."""
 
-    def __init__(self, gateway: GatewayCounters) -> None:
+    def __init__(self, gateway: GatewayCounters, services: PublicServices) -> None:
+        self._services = services
         self._gateway = gateway
         self._store = gateway.store
         self._counters = Counters(gateway.store, gateway.metrics)
@@ -41,7 +44,7 @@ class GatewayMinutes:
         """Return the requests from one minute to another for each host; none if that isn't known."""
         parts = defaultdict[str, list[CountedRequests]](list)
         for label, growth in (self._counters.grow(start, end) or {}).items():
-            for host in self._gateway.match(label).hosts:
+            for host in self._services.list_visited(self._gateway.match(label)):
                 parts[host].append(growth)
         checks = self._count_checks(start, end) if parts else Counter()
         return {
@@ -55,6 +58,12 @@ class GatewayMinutes:
         for series in ask_whole(self._store, query, time_of(end)):
             checks[parse_probe(series.labels).host] += round(exact_sum(point.value for point in series.points))
         return checks
+
+    def read_slots(self, slots: range) -> Iterator[tuple[int, Stream, CountedRequests]]:
+        """Yield the first minute of each slot with the requests of each counter, as far as they're known."""
+        match = cache(self._gateway.match)
+        for slot, by_label in self._counters.grow_by_slot(slots):
+            yield from ((slot, match(label), growth) for label, growth in by_label.items())
 
     def read_caught_up(self) -> Iterator[tuple[date, int]]:
         """Yield the minutes of each gap that the counters ran through, with the day on which they count."""

@@ -42,6 +42,12 @@ def list_wanted(known: Timeline, period: range) -> list[range]:
     return [range(resume, period.stop), *reversed(gaps)]
 
 
+def choose_piece_length(series_count: int) -> int:
+    """Return how many minutes of so many series one request may ask for."""
+    fitting = POINTS_PER_PIECE // max(1, series_count)
+    return min(LONGEST_PIECE_MIN, max(HOUR_MIN, fitting))
+
+
 def collect_minutes(store: MetricStore, query: Query, wanted: Iterable[range]) -> Collected:
     """Read these minutes, the latest first, until a request fails or enough was read."""
     collected = Collected()
@@ -62,7 +68,6 @@ def collect_minutes(store: MetricStore, query: Query, wanted: Iterable[range]) -
                 collected.series[labels].append(timeline)
                 points += len(piece)
                 last_heard = piece.start
-            fitting = POINTS_PER_PIECE // max(1, len(collected.series))
-            length = min(LONGEST_PIECE_MIN, max(HOUR_MIN, fitting))
+            length = choose_piece_length(len(collected.series))
             end = piece.start
     return collected

@@ -16,6 +16,7 @@ from kubefolio.facts.network import Route
 from kubefolio.facts.problems import is_failure
 from kubefolio.facts.uptime import Role
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
+from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.sources.prometheus.wire import Labels
 from kubefolio.support.frozen import frozen
 
@@ -161,6 +162,10 @@ class PublicServices:
         """Return the route's host that a probe watches; empty if there's none, or its name fits several."""
         hosts = self.list_hosts(probe)
         return hosts[0] if len(hosts) == 1 else ""
+
+    def list_visited(self, stream: Stream) -> frozenset[str]:
+        """Return the hosts whose uptime some requests speak for. A private way in says nothing about a public host."""
+        return stream.hosts - self.public_hosts if stream.audience == "private" else stream.hosts
 
     def _is_selected(self, name: str) -> bool:
         return any(fnmatchcase(name, pattern.lower()) for pattern in self.patterns)

@@ -5,7 +5,7 @@ Prometheus does that for five minutes. Without this, a node that reboots in four
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from statistics import median_high
 
@@ -41,13 +41,19 @@ def ask_sampled_minutes(store: MetricStore, query: Query, minutes: range) -> Min
 
 def _ask_day_by_day(store: MetricStore, query: Query, minutes: range) -> Minutes:
     """Return the values of a query that reads dozens of samples for each minute, or raise QueryError."""
+    return ask_in_pieces(store, query, [minutes], DAY_MIN)
+
+
+def ask_in_pieces(store: MetricStore, query: Query, periods: Iterable[range], piece_min: int) -> Minutes:
+    """Return the values of a query in periods that don't overlap, or raise QueryError."""
     spans = defaultdict[Labels, list[Span]](list)
     warnings: list[Untrusted] = []
-    for start in range(0, len(minutes), DAY_MIN):
-        answer = store.ask_minutes(query, minutes[start : start + DAY_MIN])
-        warnings += answer.warnings
-        for labels, timeline in answer.series:
-            spans[labels] += timeline
+    for minutes in periods:
+        for start in range(0, len(minutes), piece_min):
+            answer = store.ask_minutes(query, minutes[start : start + piece_min])
+            warnings += answer.warnings
+            for labels, timeline in answer.series:
+                spans[labels] += timeline
     return Minutes([(labels, join(pieces)) for labels, pieces in spans.items()], tuple(warnings))
 
 
@@ -98,6 +104,11 @@ def _group(query: Query, selector: str) -> str:
 
 def _list_unusual(pauses: Timeline) -> Iterator[Span]:
     """Yield the pauses that are longer than those around them: a probe may only run every five minutes."""
+    return (pause for pause, usual_min in pair_with_usual(pauses) if pause.minutes > usual_min)
+
+
+def pair_with_usual(pauses: Timeline) -> Iterator[tuple[Span, int]]:
+    """Yield each pause between two samples, with the minutes of the longest usual one around it."""
     waits = []  # for each sample, the minutes until the next one, less one
     positions = []
     end = 0
@@ -110,8 +121,7 @@ def _list_unusual(pauses: Timeline) -> Iterator[Span]:
     for pause, at in zip(pauses, positions, strict=True):
         before = _find_longest_usual(waits[at - _NEIGHBOURS : at])
         after = _find_longest_usual(waits[at + 1 : at + 1 + _NEIGHBOURS])
-        if pause.minutes > max(before, after):
-            yield pause
+        yield pause, max(before, after)
 
 
 def _find_longest_usual(waits: Sequence[int]) -> int:

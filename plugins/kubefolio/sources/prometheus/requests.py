@@ -5,16 +5,14 @@ from collections.abc import Callable, Iterator
 from datetime import UTC, date, datetime, time, timedelta
 from functools import cache, partial
 
-from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.metrics import Query, Series
+from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS, Caveats, Tally
-from kubefolio.facts.uptime import Timeline
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.shared.meters import Meter, RequestMetrics
+from kubefolio.integrations.shared.meters import Meter, RequestMetrics, narrow
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
-from kubefolio.sources.prometheus.store import MetricStore, QueryError
+from kubefolio.sources.prometheus.store import MetricStore, ask_whole
 from kubefolio.sources.prometheus.streams import Stream, group_streams
 from kubefolio.support.arithmetic import exact_sum
 
@@ -26,7 +24,6 @@ _LOOKBACK_S = 3600
 _PATIENCE_S = 1
 """A client that leaves sooner has changed its mind. One that has waited this long may have met a hang."""
 _STEP_MIN = 5
-_PARTIAL = Missing("Prometheus warned that its result may be incomplete", "undecidable")
 
 
 class GatewayCounters:
@@ -82,7 +79,7 @@ class GatewayCounters:
             return by_label
 
         def count_label(label: str, selector: str, matchers: str = "") -> float:
-            narrowed = f"{selector.removesuffix('}')}, {matchers}}}" if matchers else selector
+            narrowed = narrow(selector, matchers) if matchers else selector
             return count(narrowed).get(label, 0) if selector else 0
 
         tallies = {}
@@ -149,21 +146,3 @@ def _build_tally(day: date, meter: Meter, count: Callable[..., float], *, has_ti
     caveats = Caveats(min(requests, failed), round(failed_seconds, 3), min(requests, round(unanswered)))
     seconds = round(count(meter.duration) * meter.unit_s, 3)
     return Tally(day, requests, min(requests, round(errors)) if meter.errors else None, timed, seconds, caveats)
-
-
-def ask_whole(store: MetricStore, query: Query, at: datetime) -> tuple[Series, ...]:
-    """Return the series of a complete answer, or raise QueryError."""
-    result = store.ask(query, at)
-    if isinstance(result.series, Missing):
-        raise QueryError(result.series, result.detail)
-    if result.warnings:  # the day would stay in the history like this
-        raise QueryError(_PARTIAL)
-    return result.series
-
-
-def ask_whole_minutes(store: MetricStore, query: Query, minutes: range) -> list[tuple[dict[str, str], Timeline]]:
-    """Return the labels and the minutes of each series in a complete answer, or raise QueryError."""
-    answer = store.ask_minutes(query, minutes)
-    if answer.warnings:
-        raise QueryError(_PARTIAL)
-    return [(defaultdict(str, labels), timeline) for labels, timeline in answer.series]

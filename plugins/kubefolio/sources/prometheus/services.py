@@ -87,16 +87,24 @@ class Roster:
         return has_stopped and probe.looks_public and not self.services.list_hosts(probe)
 
     def complete(self, complete: Callable[[str, Timeline], Timeline]) -> None:
-        """Add other evidence to what the probes saw of each host, from its first probe on. Recorded outages stay."""
+        """Add other evidence to what the probes saw of each host, from its first probe on.
+
+        Recorded outages stay, and so do recorded minutes of which nothing is known now.
+        """
         completed = dict(self._observed)
         for service in sorted(self._hosts.keys() & {role.service for role in self._roles.values()}):
             since = self._find_timeline(service)[0].start
             timeline = complete(self._hosts[service], self._observed.get(service, ()))
             completed[service] = clip(timeline, since, self._period.stop)
+        read = combine(self._observed.values(), min) if self._past else ()
         for service, timeline in completed.items():
-            past = self._past.get(service, ()) if self._is_unchanged else ()
-            outages = tuple(span for span in past if span.share == 0 and not span.is_off)
-            self._observed[service] = overlay(timeline, intersect([outages, timeline])) if outages else timeline
+            recorded = intersect([self._past.get(service, ()), read])
+            outages = tuple(span for span in recorded if span.share == 0 and not span.is_off and self._is_unchanged)
+            self._observed[service] = overlay(recorded, overlay(timeline, outages))
+
+    def list_timelines(self) -> dict[str, Timeline]:
+        """Return all that's known of each host that has a route."""
+        return {host: self._find_timeline(service) for service, host in self._hosts.items()}
 
     @property
     def began(self) -> int:

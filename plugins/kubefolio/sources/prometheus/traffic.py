@@ -21,13 +21,13 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query, QueryResult
 from kubefolio.facts.past.uptime_history import Memory
 from kubefolio.facts.problems import is_failure
-from kubefolio.facts.series import PROBE_LABELS
 from kubefolio.facts.traffic import TRAFFIC, WINDOW_DAYS, Audience, Served, Tally, Traffic, add_by_day
-from kubefolio.facts.uptime import DAY_MIN
+from kubefolio.facts.uptime import DAY_MIN, minute_of
+from kubefolio.sources.prometheus.checks import count_checks
 from kubefolio.sources.prometheus.endpoints import read_unready
 from kubefolio.sources.prometheus.gateway_minutes import GatewayMinutes
-from kubefolio.sources.prometheus.probes import PublicServices, parse_probe
-from kubefolio.sources.prometheus.requests import Backends, GatewayCounters, ask_whole, list_gateways
+from kubefolio.sources.prometheus.probes import PublicServices
+from kubefolio.sources.prometheus.requests import Backends, GatewayCounters, list_gateways
 from kubefolio.sources.prometheus.store import MetricStore, QueryError
 from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.sources.prometheus.usual_hours import UsualHours
@@ -35,14 +35,6 @@ from kubefolio.sources.prometheus.usual_hours import UsualHours
 _QUERY = Query(TRAFFIC, "")
 _RETRIED_DAYS = 14
 _ROUTE_FIELDS = ("ingresses", "ingress_routes", "traefik_services", "http_routes", "grpc_routes")
-_PROBE = tuple(label for labels in PROBE_LABELS.values() for label in labels)
-_CHECKS = (
-    "count_over_time(probe_success[1d])",
-    "increase(gatus_results_total[1d])",
-    "count_over_time(gatus_results_endpoint_success[1d:1m])",
-    "count_over_time(monitor_status[1d:1m])",
-)
-"""How many requests a probe sent in a day. Without a counter, it's the default of one a minute."""
 
 _Owner = Backends | str
 """Some Services, or their fingerprint once they're gone."""
@@ -234,7 +226,7 @@ def _read_days(
         for day, minutes in by_day.items():
             scraped[day][gateway] = minutes
         has_gaps = 0 < sum(by_day.values()) < WINDOW_DAYS * DAY_MIN
-        for day, minutes in GatewayMinutes(gateway).read_caught_up() if has_gaps else ():
+        for day, minutes in GatewayMinutes(gateway, services).read_caught_up() if has_gaps else ():
             if day in by_day:
                 scraped[day][gateway] += minutes
     new_days = []
@@ -243,7 +235,8 @@ def _read_days(
         known_minutes = ledger.observed.get(day, 0)
         if minutes > known_minutes or (is_changed and minutes == known_minutes):
             counted = {gateway: list(gateway.read_day(day)) for gateway in by_gateway}
-            probes = list(_read_probes(store, services, day))
+            midnight = minute_of(datetime.combine(day, time(), UTC))
+            probes = count_checks(store, services, range(midnight, midnight + DAY_MIN))
             unready = read_unready(store, day, services.cluster)
             ledger.gateways.update(
                 gateways[gateway]
@@ -257,12 +250,3 @@ def _read_days(
     unrated = filter(ledger.lacks_outage_rates, sorted(scraped)[-_RETRIED_DAYS:])  # an earlier query may have failed
     for day in sorted({*new_days, *unrated}):
         ledger.add_outage_rates(day, usual)
-
-
-def _read_probes(store: MetricStore, services: PublicServices, day: date) -> Iterator[tuple[set[str], float]]:
-    """Yield the hosts that each probe may watch, and its checks of a day."""
-    midnight = datetime.combine(day + timedelta(days=1), time(), UTC)
-    promql = " or ".join(f"sum by ({', '.join(_PROBE)}) ({checks})" for checks in _CHECKS)
-    for series in ask_whole(store, Query(TRAFFIC, promql, _PROBE), midnight):
-        if series.points:
-            yield set(services.list_hosts(parse_probe(series.labels))), series.points[0].value

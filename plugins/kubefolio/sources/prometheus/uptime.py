@@ -26,6 +26,7 @@ from kubefolio.facts.uptime import (
     count_observed,
     minute_of,
     overlay,
+    subtract,
     time_of,
 )
 from kubefolio.sources.prometheus.catch_up import API_METRICS, CountedRequests, Counters, add_growth, close_gaps
@@ -33,6 +34,7 @@ from kubefolio.sources.prometheus.counters import settle_gaps
 from kubefolio.sources.prometheus.gaps import GapCorrection, examine_gaps
 from kubefolio.sources.prometheus.left_out import UnprobedHosts
 from kubefolio.sources.prometheus.minutes import Collected, collect_minutes, list_wanted
+from kubefolio.sources.prometheus.pauses import read_pauses
 from kubefolio.sources.prometheus.probes import PublicServices
 from kubefolio.sources.prometheus.services import Roster
 from kubefolio.sources.prometheus.store import MetricStore, QueryError
@@ -135,18 +137,23 @@ def _read_probes(
     if left_out.has_new:
         start = min(start, latest.stop - WITNESSED_MIN)
     older = collect_minutes(store, query, [range(start, latest.start)])
-    if older.error:  # nothing is recorded, so the next collection tries again
-        roster.observe({})
+    roster.observe({})  # if anything fails, nothing is recorded, so the next collection tries again
+    if older.error:
         raise older.error
     _check_shares(older)
-    collected.warnings |= older.warnings
     for labels, pieces in older.series.items():
         collected.series[labels] += pieces
-    series = settle_gaps(store, _join_pieces(collected), range(start, latest.stop))
+    sampled = _join_pieces(collected)
+    pauses = read_pauses(store, sampled)
+    collected.warnings |= older.warnings | dict.fromkeys(pauses.warnings)
+    paused = dict(pauses.series)
+    settled = settle_gaps(store, sampled, range(start, latest.stop))
+    series = {labels: subtract(timeline, paused.get(labels, ())) for labels, timeline in settled.items()}
     roster.observe(series)
     if roster.is_public:  # the older minutes may have shown earlier beginnings
         left_out.select(roster.list_probed())
-    witnesses = Witnesses(store, roster.services, range(max(start, roster.began), latest.stop))
+    witnessed = range(max(start, roster.began), latest.stop)
+    witnesses = Witnesses(store, roster.services, witnessed, roster.list_timelines(), pauses.series)
     try:
         roster.complete(witnesses.complete)
         left_out.observe(witnesses.find_downtime(set(left_out.hosts.values())), series)

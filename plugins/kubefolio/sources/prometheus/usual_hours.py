@@ -9,7 +9,8 @@ from kubefolio.facts.metrics import Query
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, Uptime, clip, combine, list_gaps, minute_of, time_of
 from kubefolio.sources.prometheus.catch_up import TARGET, copy_destination
-from kubefolio.sources.prometheus.requests import GatewayCounters, ask_whole
+from kubefolio.sources.prometheus.requests import GatewayCounters
+from kubefolio.sources.prometheus.store import ask_whole
 from kubefolio.sources.prometheus.streams import Stream
 from kubefolio.support.arithmetic import exact_sum
 
