@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import PROBE_LABELS
-from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, combine
+from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, combine, intersect
 from kubefolio.sources.prometheus.minutes import choose_piece_length
 from kubefolio.sources.prometheus.repeats import ask_in_pieces, pair_with_usual
 from kubefolio.sources.prometheus.store import MetricStore, Minutes
@@ -37,7 +37,11 @@ def read_pauses(store: MetricStore, series: Mapping[Labels, Timeline]) -> Minute
     wanted = ((Span(span.start - _EARLIER_MIN, span.end, 1),) for span in combine(endpoints, min))
     periods = [range(span.start, span.end) for span in combine(wanted, min)]
     answer = ask_in_pieces(store, _WITHOUT_RESULT, periods, choose_piece_length(len(endpoints)))
-    return Minutes([(labels, tuple(_list_overdue(waits))) for labels, waits in answer.series], answer.warnings)
+    pauses = []
+    for labels, waits in answer.series:
+        sampled = series.get(labels, ())  # a counter also stands still while it isn't scraped
+        pauses.append((labels, intersect([tuple(_list_overdue(waits)), sampled])))
+    return Minutes(pauses, answer.warnings)
 
 
 def _list_overdue(waits: Timeline) -> Iterator[Span]:
