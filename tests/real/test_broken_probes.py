@@ -9,6 +9,7 @@ from benchmarks.facts import read_objects
 from kubefolio.collect.recording.history import write_uptime
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.config.settings import Settings
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.uptime import time_of
 from kubefolio.measures.availability import read_window
@@ -110,6 +111,8 @@ def list_samples():
         yield from blackbox(case, failed)
         yield from traefik(case)
     yield from blackbox("beside", host="wiki.example.com")
+    yield from blackbox("unprobed", host="wiki.example.com")
+    yield from traefik("unprobed", periods=[(INNER, {503: 20})])
     yield from blackbox("both", BAD)
     yield from traefik("both", periods=[(INNER, {})])
     for case, (usual, during) in OUTAGES.items():
@@ -131,8 +134,8 @@ def collect(url, tmp_path):
     """Return a function that reads and records a case, and returns its minutes down and unobserved."""
     settings = Settings(history=str(tmp_path / "history.jsonl"))
 
-    def read(case, now=END, objects=BLOG):
-        cluster = locate(state_exposure(read_objects(list(objects)), EXPOSURE))
+    def read(case, now=END, objects=BLOG, exposure=EXPOSURE):
+        cluster = locate(state_exposure(read_objects(list(objects)), exposure))
         source = prometheus.PrometheusSettings(url=url, cluster=case)
         memory = recall_uptime(settings, ignore, cluster)
         answers = prometheus.read(source, PUBLIC_SERVICES.queries, time_of(now), ignore, cluster=cluster, memory=memory)
@@ -196,7 +199,15 @@ def test_builds_during_and_after_a_failure_agree_with_a_single_one(collect, case
     assert (down_min, gap_min) == (0, pytest.approx(unobserved_min, abs=2))
 
 
-def test_a_recorded_outage_stays_when_the_gateway_becomes_known(collect):
-    collect("beside", END - HOUR, (*application("blog"), ingress("other/other", PUBLIC), *WIKI))
-    unprobed = (*application("shop"), ingress("shop/shop", "shop.example.com"))  # so the past is read again
-    assert collect("beside", END, (*BLOG, *WIKI, *unprobed)) == (len(BAD) / 2, 0)
+@pytest.mark.parametrize("exposure", [EXPOSURE, StatedExposure(internet=(PUBLIC, "wiki.example.com"))])
+def test_a_recorded_outage_stays_when_the_gateway_becomes_known(collect, exposure):
+    collect("beside", BAD.stop + 6, (*application("blog"), ingress("other/other", PUBLIC), *WIKI))
+    assert collect("beside", END, (*BLOG, *WIKI), exposure) == (len(BAD) / 2, 0)
+
+
+@pytest.mark.parametrize(("is_public_first", "down_min"), [(True, len(INNER) / 2), (False, 0)])
+def test_a_host_without_a_probe_only_counts_while_it_is_public(collect, is_public_first, down_min):
+    only_wiki = StatedExposure(internet=("wiki.example.com",), network=(PUBLIC,))
+    collect("unprobed", BAD.stop, (*BLOG, *WIKI), EXPOSURE if is_public_first else only_wiki)
+    for now in (END - HOUR, END):
+        assert collect("unprobed", now, (*BLOG, *WIKI)) == pytest.approx((down_min, 0), abs=2)

@@ -94,6 +94,7 @@ def list_samples():
             f"paused-{every_s}", BLOG, missed=range(AWAY.start, AWAY.start + 1 + every_s // 30), every_s=every_s
         )
     yield from (probe("outage", BLOG, BROKEN), probe("outage", PHOTOS), probe("outage", HOME))
+    yield from (probe("opened", BLOG, range(START, BROKEN.stop)), probe("opened", PHOTOS))
     yield from (probe("silent", BLOG), probe("silent", PHOTOS, missed=range(END - 4 * HOUR, END + 1)))
     yield from gatus("counting", lambda _: True)
     yield from gatus("frozen", lambda minute: minute not in BROKEN)
@@ -229,6 +230,36 @@ def test_a_host_that_becomes_public_dilutes_no_earlier_outage(collect):
     assert count_minutes(collect("outage", [BLOG, PHOTOS])) == (30, 0)
 
 
+def state_public(*hosts):
+    return StatedExposure(internet=hosts, network=tuple(host for host in (*PUBLIC, HOME) if host not in hosts))
+
+
+def test_a_host_that_the_owner_makes_public_brings_no_outage_from_before(collect):
+    collect("outage", [BLOG, PHOTOS], END - HOUR, exposure=state_public(PHOTOS))
+    assert count_minutes(collect("outage", [BLOG, PHOTOS], END - 30)) == (0, 0)
+    assert count_minutes(collect("outage", [BLOG, PHOTOS], exposure=state_public(BLOG, PHOTOS))) == (0, 0)
+
+
+def test_a_probe_that_waited_for_its_route_saw_no_outage(collect):
+    collect("opened", [PHOTOS], BROKEN.stop + 5)
+    assert count_minutes(collect("opened", [BLOG, PHOTOS])) == (0, 0)
+
+
+@pytest.mark.parametrize("change", [{"private": [BLOG]}, {"exposure": state_public(PHOTOS)}], ids=["route", "option"])
+@pytest.mark.parametrize(("closed", "down_min"), [(BROKEN.start - HOUR, 0), (BROKEN.stop + HOUR, 15)])
+def test_a_host_that_becomes_private_only_counts_until_then(collect, change, closed, down_min):
+    collect("outage", [BLOG, PHOTOS], closed - HOUR)
+    collect("outage", [BLOG, PHOTOS], closed, **change)
+    assert count_minutes(collect("outage", [BLOG, PHOTOS], **change)) == (down_min, 0)
+    assert count_minutes(collect("outage", [BLOG, PHOTOS], exposure=state_public(PHOTOS, SHOP))) == (down_min, 0)
+
+
+def test_a_host_that_loses_its_tunnel_counts_while_its_probe_fails(collect):
+    collect("outage", [BLOG, PHOTOS], BROKEN.start - HOUR)
+    collect("outage", [BLOG, PHOTOS], BROKEN.start + 10, private=[BLOG])
+    assert count_minutes(collect("outage", [BLOG, PHOTOS], private=[BLOG])) == (15, 0)
+
+
 def test_a_silent_probe_is_unobserved_while_its_route_exists(collect):
     facts = collect("silent", [BLOG, PHOTOS])
     assert count_minutes(facts) == (0, 2 * HOUR)
@@ -242,7 +273,7 @@ def test_a_service_that_was_removed_with_its_probe_leaves_no_gap(collect):
 
 @pytest.mark.parametrize(
     ("name", "down_min", "unobserved_min"),
-    [("counting", 30, 0), ("frozen", 0, 30), ("restarted", 0, 120), ("seldom", 0, 111), ("slow", 30, 40)],
+    [("counting", 30, 0), ("frozen", 0, 30), ("restarted", 0, 120), ("seldom", 0, DAY - 10), ("slow", 30, 40)],
 )
 def test_a_counter_settles_as_much_of_a_gap_as_it_has_results_for(collect, name, down_min, unobserved_min):
     collect(name, [BLOG], BROKEN.start)

@@ -79,7 +79,7 @@ class ProbeRole(msgspec.Struct, frozen=True, array_like=True, order=True):
     """The fingerprint of its host."""
     role: Public[Role]
     since: Public[int] = 0
-    """The minute up to which it was private."""
+    """The minute up to which it was private, or public if it's private now; 0 if no change is known."""
 
 
 class Uptime(msgspec.Struct, frozen=True, omit_defaults=True):

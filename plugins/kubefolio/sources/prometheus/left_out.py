@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 
@@ -20,14 +20,19 @@ from kubefolio.support.arithmetic import exact_sum
 class UnprobedHosts:
     """The hosts of one collection that have no probe that counts, and those that the history remembers."""
 
-    def __init__(self, services: PublicServices, memory: Memory, objective: str, period: range) -> None:
-        """Take the minutes for which single hosts are known."""
+    def __init__(
+        self, services: PublicServices, memory: Memory, objective: str, period: range, recorded_until: int = 0
+    ) -> None:
+        """Take the minutes for which single hosts are known, and up to when the public ones are on record."""
+        self._recorded_until = recorded_until
         self._services = services
         self._fingerprint = memory.fingerprint
         self._period = period
-        self._recalled = {role.fingerprint for role in memory.recall_roles(objective) if role.role == "unprobed"}
+        self._recalled = {
+            role.fingerprint: role.since for role in memory.recall_roles(objective) if role.role == "unprobed"
+        }
         past = memory.recall_hosts(objective, period.start) if self._recalled else {}
-        self._down = {service: past[service] for service in self._recalled & past.keys()}
+        self._down = {service: past[service] for service in self._recalled.keys() & past.keys()}
         self.hosts: dict[str, str] = {}
         """One host of each service, by what stands for it in the history."""
         self._beginnings: list[int] = []
@@ -56,12 +61,17 @@ class UnprobedHosts:
         # A probe that the owner chose, and that matches no host, may watch one of these.
         unmatched = sum(not hosts for _, hosts in probed) if self._services.patterns else 0
         self.count = max(0, len(self.hosts) - unmatched)
-        self._beginnings = sorted((*(first for first, _ in probed), *map(self._find_beginning, by_backends)))
+        self._beginnings = sorted((*(first for first, _ in probed), *map(self._find_beginning, self.hosts)))
 
-    def _find_beginning(self, backends: Collection[Backend]) -> int:
-        """Return the minute in which the oldest workload behind some Services was created; 0 if that isn't known."""
+    def _find_opening(self, service: str) -> int:
+        """Return the minute up to which the history shows that a service wasn't public."""
+        return self._recalled.get(service, self._recorded_until)
+
+    def _find_beginning(self, service: str) -> int:
+        """Return the minute since which a service has been public and has had a workload; 0 if that isn't known."""
+        backends = self._services.backends[self.hosts[service]]
         times = (time for backend in backends for time in self._creations.get(backend, ()))
-        return min(map(minute_of, times), default=0)
+        return max(self._find_opening(service), min(map(minute_of, times), default=0))
 
     @cached_property
     def _creations(self) -> dict[Backend, list[datetime]]:
@@ -76,8 +86,8 @@ class UnprobedHosts:
 
     @property
     def has_new(self) -> bool:
-        """Whether the past of a service hasn't been read yet."""
-        return not self.hosts.keys() <= self._recalled
+        """Whether the past of a service may count, and hasn't been read yet."""
+        return not (self._recorded_until or self.hosts.keys() <= self._recalled.keys())
 
     def observe(self, down: Mapping[str, Timeline], series: Mapping[Labels, Timeline]) -> None:
         """Take the minutes in which each host was down, and all probes: the owner may have left some out."""
@@ -86,7 +96,8 @@ class UnprobedHosts:
             host = self._services.find_host(parse_probe(labels))
             failures[host].append(tuple(span for span in timeline if span.share < 1))
         for service, host in self.hosts.items():
-            self._down[service] = combine((self._down.get(service, ()), down[host], *failures[host]), min)
+            seen_down = combine((self._down.get(service, ()), down[host], *failures[host]), min)
+            self._down[service] = clip(seen_down, self._find_opening(service), self._period.stop)
 
     def lower(self, mean: Timeline) -> Timeline:
         """Return the mean of the probed services, with the downtime of these. Otherwise they fare like those.
@@ -110,8 +121,8 @@ class UnprobedHosts:
     def add_general(self, mean: Timeline) -> None:
         """Take each host as down while the probes of all others failed, if there are several."""
         general = tuple(span for span in mean if span.share == 0 and span.coverage == 1)
-        for service, host in self.hosts.items() if general else ():
-            since = max(self._several_since, self._find_beginning(self._services.backends[host]))
+        for service in self.hosts if general else ():
+            since = max(self._several_since, self._find_beginning(service))
             self._down[service] = combine((self._down.get(service, ()), clip(general, since, self._period.stop)), min)
 
     def list_hosts(self) -> Iterator[HostUptime]:
@@ -124,4 +135,4 @@ class UnprobedHosts:
     def list_roles(self) -> list[ProbeRole]:
         """Return what the history should remember; nothing without an alias key."""
         services = sorted({*self.hosts, *self._down}) if self._fingerprint("") else []
-        return [ProbeRole(service, service, "unprobed") for service in services]
+        return [ProbeRole(service, service, "unprobed", self._find_opening(service)) for service in services]

@@ -4,13 +4,14 @@ What a probe was once seen to watch is kept in the history. So a deleted route o
 
 Failures of a host that may be public, or of a public one that the `probes` option leaves out, count as unobserved time.
 
-A probed private host that becomes public counts from that moment. If the host had no route before, up to 90 days of its
-probes count too. When a service without a probe becomes public, its missing pods and gateway errors of the last 31 days
-count.
+Each day counts by the zone that the history has for it. A host that becomes public counts from the last collection on,
+and one that becomes private counts up to this one. If that host's probe fails, its tunnel may be broken, so it stays
+public until the probe succeeds or the owner's options change. One that becomes public again counts throughout.
 """
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import cached_property
 from itertools import pairwise
 
 from msgspec.structs import replace
@@ -56,6 +57,7 @@ class Roster:
         recalled = (role for role in memory.recall_roles(objective) if role.role != "unprobed")
         self._recalled = {role.fingerprint: role for role in recalled if role.service in self._past}
         self._had_routes = any(role.role in _OF_ROUTES for role in self._recalled.values())
+        self._had_public = any(role.role in _PUBLIC for role in self._recalled.values())
         self._hosts = {self._identify(host): host for host in services.hosts}
         self.observe({})
 
@@ -72,7 +74,7 @@ class Roster:
         for labels, timeline in series.items():
             probe = parse_probe(labels)
             self._titles[self._identify(probe.title)] = probe.title
-            if timeline and (role := self._assign(probe)):
+            if timeline and (role := self._assign(probe, timeline)):
                 self._roles[role.fingerprint] = role
                 self._named[role.service] = self.services.list_hosts(probe)
                 timelines[role.service].append(timeline)
@@ -112,7 +114,7 @@ class Roster:
         timelines = (*self._past.values(), *self._observed.values())
         return min((timeline[0].start for timeline in timelines if timeline), default=self._period.stop)
 
-    def _assign(self, probe: Probe) -> ProbeRole | None:
+    def _assign(self, probe: Probe, timeline: Timeline) -> ProbeRole | None:
         """Return what a probe watches; None if that's nothing of this cluster's."""
         fingerprint = self._identify(probe.title)
         role = self.services.find_role(probe)
@@ -127,22 +129,59 @@ class Roster:
         if role is None:
             return None
         current = ProbeRole(fingerprint, self._identify(self.services.find_host(probe) or probe.title), role)
-        return self._follow(earlier, current) if earlier and self._is_unchanged else current
+        if earlier:
+            return self._follow(earlier, current, timeline)
+        return replace(current, since=self._find_opening(timeline)) if role == "internet" else current
 
-    def _follow(self, earlier: ProbeRole, current: ProbeRole) -> ProbeRole:
-        """Return a probe's role after a change in the cluster. Once public, it stays so: its tunnel may be broken."""
-        is_less_known = current.role == "unknown" and earlier.role == "private"
-        if earlier.role in (*_PUBLIC, current.role) or is_less_known:
-            return replace(earlier, service=current.service)
-        if earlier.role == "private":  # its time at home mustn't dilute the outages of others
+    def _find_opening(self, timeline: Timeline) -> int:
+        """Return since when a new host counts. Until its first success, its probe only saw that it had no route yet."""
+        if timeline[0].share or not self._had_public:
+            return 0
+        first_success = next((span.start for span in timeline if span.share), self._period.stop)
+        return min(first_success, self.recorded_until)
+
+    @cached_property
+    def recorded_until(self) -> int:
+        """The minute up to which the history knows which services were public; 0 if it knows of none."""
+        is_chosen_anew = self.services.patterns and not self._is_unchanged  # what the owner leaves out was public
+        if is_chosen_anew or not self._had_public:
+            return 0
+        return max(timeline[-1].end for timeline in self._past.values())
+
+    def _follow(self, earlier: ProbeRole, current: ProbeRole, timeline: Timeline) -> ProbeRole:
+        """Return a probe's role after a change in the cluster or in the owner's options."""
+        kept = replace(earlier, service=current.service)
+        if earlier.role == current.role:
+            return kept
+        if (earlier.role, current.role) == ("internet", "private"):
+            last = timeline[-1]
+            is_working = last.share == 1 and self._period.stop - last.end <= OVERLAP_MIN
+            return replace(current, since=self._period.stop) if is_working or not self._is_unchanged else kept
+        if self._is_unchanged and (earlier.role in _PUBLIC or (earlier.role, current.role) == ("private", "unknown")):
+            return kept
+        # Without any public host, the private ones have counted all along.
+        was_left_out = earlier.role == "private" and not earlier.since and (self._is_unchanged or self._had_public)
+        if was_left_out and current.role != "chosen":
             return replace(current, since=self._past[earlier.service][-1].end)
         return current
 
     def _list_counted(self) -> list[ProbeRole]:
-        """Return the probes that count: not those of private hosts, if the internet is known to reach any."""
+        """Return the probes that count now: not those of private hosts, if the internet is known to reach any."""
         roles = [role for role in self._roles.values() if role.role != "removed"]
         has_public = self.services.has_internet or any(role.role == "internet" for role in roles)
         return [role for role in roles if role.role != "private" or not has_public]
+
+    def _find_periods(self) -> dict[str, range]:
+        """Return the minutes in which each service counts. Private ones only stand in after the last public one."""
+        closed = {role.service: role.since for role in self._roles.values() if role.role == "private" and role.since}
+        last_closed = max(closed.values(), default=0)
+        periods = {service: range(until) for service, until in closed.items()}
+        for role in self._list_counted():
+            if role.role != "private":
+                periods[role.service] = range(role.since, self._period.stop)
+            else:
+                periods[role.service] = range(0 if role.since else last_closed, self._period.stop)
+        return periods
 
     def _list_doubtful(self) -> set[str]:
         """Return the services of unknown exposure, if others are known to be public. They mustn't dilute those."""
@@ -171,9 +210,9 @@ class Roster:
         observed = []
         awaited = []
         doubts = []
-        for service, since in {role.service: role.since for role in self._list_counted()}.items():
-            heard = clip(self._observed.get(service, ()), since, self._period.stop)
-            due = clip(join(self._list_awaited(service)), since, self._period.stop)
+        for service, period in self._find_periods().items():
+            heard = clip(self._observed.get(service, ()), period.start, period.stop)
+            due = clip(join(self._list_awaited(service)), period.start, period.stop)
             if service in doubtful:
                 doubts.append(subtract(due, tuple(span for span in heard if span.share == 1)))
             else:
@@ -203,7 +242,8 @@ class Roster:
     def list_hosts(self) -> Iterable[HostUptime]:
         """Return each service's uptime. One without a route has no name: nobody could approve it."""
         private_until = {role.service: self._period.stop for role in self._roles.values() if role.role == "private"}
-        private_until |= {role.service: role.since for role in self._list_counted()}
+        periods = self._find_periods()
+        private_until |= {role.service: periods[role.service].start for role in self._list_counted()}
         hosts = []
         for service in {*self._hosts, *(role.service for role in self.list_roles())}:
             host = self._hosts.get(service, "")

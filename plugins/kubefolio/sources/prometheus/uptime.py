@@ -61,7 +61,7 @@ def read_uptime(store: MetricStore, query: Query, services: PublicServices, memo
 
     period = range(now - DETAIL_MIN, now)
     roster = Roster(services, memory, objective, period, is_unchanged=is_unchanged)
-    left_out = UnprobedHosts(services, memory, objective, period)
+    left_out = UnprobedHosts(services, memory, objective, period, roster.recorded_until)
     collected = collect_minutes(store, query, wanted)
     observed: Timeline = ()
     try:
