@@ -191,6 +191,8 @@ def test_pages_show_the_figures_and_say_which_one_is_not_measured(server):
     html = unescape(render_template(page.template, page.view))
     for text in ("as Envoy Gateway counted", "11,500", "in the 4 days observed", "25\u00a0ms", "miss the errors"):
         assert text in html
+    assert "The 30 days to yesterday" in html
+    assert "including refused requests" in html
 
 
 def test_an_unread_controller_leaves_the_traffic_of_a_whole_namespace_known(server):

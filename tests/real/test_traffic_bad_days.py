@@ -17,6 +17,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.facts.traffic import Tally, add_by_day
 from kubefolio.integrations.traefik.metrics import hash_match
 from kubefolio.measures.availability.objective import PUBLIC_SERVICES
+from kubefolio.measures.traffic import count_traffic
 from kubefolio.model.zones import locate, state_exposure
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.decisions import EVERYTHING
@@ -187,6 +188,28 @@ def write_lost_connections():
         yield samples("probe_success", lambda at, down=down: int(at not in down), labels, skip)
 
 
+def write_refusals():
+    """Yield a flood of quick refusals, three days on which the blog only answers 404, and slow refusals."""
+    for case, good, refused, seconds in (
+        ("flood", always, lambda at: 100 * during(BAD)(at), 0.001),
+        ("not-found", except_bad, during(BAD), 0.001),
+        ("timeouts", always, always, 3.5),
+    ):
+        yield samples("traefik_config_reloads_total", always, {"cluster": case, "instance": "traefik"})
+        yield from router(case, good, 0.5)
+        yield from router(case, refused, seconds, code="408" if seconds > 1 else "404")
+
+
+def write_restart():
+    """Yield 500 errors at once, a restart of the gateway, and 600 more."""
+    labels = {"cluster": "restart", "instance": "traefik"}
+    first, restart, second = (BAD.start + hours * HOUR for hours in (2, 6, 9))
+    yield samples("traefik_config_reloads_total", always, labels)
+    yield samples("process_start_time_seconds", lambda at: 60 * (restart if at >= restart else START - DAY), labels)
+    yield from router("restart", lambda at: at - restart + 1 if at >= restart else always(at))
+    yield from router("restart", lambda at: 600 if at >= second else 500 * (first <= at < restart), code="503")
+
+
 def write_envoys():
     labels = {"cluster": "envoy", "instance": "envoy", "envoy_cluster_name": "httproute/blog/outer/rule/0"}
     yield samples("envoy_cluster_upstream_rq_total", always, labels)
@@ -206,7 +229,7 @@ def write_envoys():
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
     written = [*write_traefik(), *write_unready_services(), *write_short_outage(), *write_envoys()]
-    written += write_lost_connections()
+    written += [*write_lost_connections(), *write_refusals(), *write_restart()]
     text = "".join(sorted(written, key=lambda series: series.partition("{")[0]))
     with running_prometheus(tmp_path_factory.mktemp("prometheus"), f"{text}# EOF\n") as running:
         yield running
@@ -269,6 +292,15 @@ def test_errors_are_not_fast_answers(publish):
     facts = publish("errors", (*BLOG, *WIKI))
     assert measure(facts, "response_time@blog").value == pytest.approx(1, rel=0.001)
     assert measure(facts, "response_time").value == pytest.approx(0.52, rel=0.001)
+
+
+@pytest.mark.parametrize(("case", "seconds"), [("flood", 0.5), ("not-found", 0.5), ("timeouts", 2)])
+def test_refusals_never_improve_the_mean(publish, case, seconds):
+    assert measure(publish(case), "response_time").value == pytest.approx(seconds, rel=0.001)
+
+
+def test_a_restart_of_the_gateway_hides_no_errors(publish):
+    assert sum(tally.errors for tally in count_traffic(publish("restart")).tallies) == 1100
 
 
 @pytest.mark.parametrize(

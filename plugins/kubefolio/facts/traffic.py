@@ -42,7 +42,7 @@ class Tally(msgspec.Struct, frozen=True, array_like=True):
     errors: Public[int | None]
     """Answers with a status from 500; None if the gateway doesn't count all of them."""
     timed: Public[int]
-    """Requests that have a response time, which a WebSocket hasn't."""
+    """Requests whose response time counts: no WebSockets, and no quick refusals that the gateway tells apart."""
     seconds: Public[float]
     """The sum of their response times."""
     caveats: Public[Caveats | None] = None

@@ -14,12 +14,10 @@ from kubefolio.integrations.shared.meters import (
     Labelled,
     Meter,
     RequestMetrics,
-    narrow,
 )
 
 _CONTROLLER = "istio.io/gateway-controller"
 _PARTS = "response_code, response_flags, grpc_response_status, request_protocol, destination_workload"
-_REFUSED = 'response_code=~"4.."'
 _GRPC_ERRORS = f'response_code!~"5..|0", grpc_response_status=~"2|{GRPC_ERRORS}"'
 
 
@@ -53,7 +51,7 @@ def _describe_gateway(workload: str, labels: list[Labelled]) -> RequestMetrics:
         failures=('response_code=~"5..|0"', _GRPC_ERRORS),
         other_errors=_GRPC_ERRORS,
         abandoned='response_code="0"',
-        refused=narrow(requests, _REFUSED),
+        refusals=f'response_code=~"4..", grpc_response_status!~"2|{GRPC_ERRORS}"',
     )
     return RequestMetrics(
         meters=(meter,),

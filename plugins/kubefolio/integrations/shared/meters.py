@@ -41,8 +41,10 @@ class Meter:
     """Matchers for the requests whose client left before an answer. Empty if those only lack a time."""
     unclear: str = ""
     """Requests that may have failed, although `errors` lacks them."""
+    refusals: str = ""
+    """Matchers for `timed` and `duration`, of the requests with a status from 400 to 498."""
     refused: str = ""
-    """Requests with a status from 400 to 498."""
+    """Those requests, if the times have no status."""
 
 
 @dataclass(frozen=True, kw_only=True)

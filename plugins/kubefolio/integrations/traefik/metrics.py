@@ -20,11 +20,10 @@ from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route
-from kubefolio.integrations.shared.meters import GRPC_ERRORS, Labelled, Meter, RequestMetrics, narrow, pair_branches
+from kubefolio.integrations.shared.meters import GRPC_ERRORS, Labelled, Meter, RequestMetrics, pair_branches
 
 _STREAMS = "websocket|sse"
 """Protocols whose duration is that of a connection."""
-_REFUSED = 'code=~"4..", code!="499"'
 _GRPC_UNKNOWN = "2"
 """The code of every gRPC call without a status in its headers: of a 503, but also of one that succeeded."""
 _OF_CRD_RULE = re.compile(r"-[0-9a-f]{20}(?=@kubernetescrd$)")
@@ -126,5 +125,5 @@ def _build_meter(kind: str, errors: str = "") -> Meter:
         failures=(f'code=~"5..|499|{_GRPC_UNKNOWN}|{GRPC_ERRORS}"',),
         abandoned='code="499"',
         unclear=f'traefik_{kind}_requests_total{{code="{_GRPC_UNKNOWN}"}}',
-        refused=narrow(timed, _REFUSED),
+        refusals='code=~"4..", code!="499"',
     )

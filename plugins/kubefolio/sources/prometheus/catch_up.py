@@ -116,7 +116,8 @@ class Counters:
 
     def _select_parts(self, meter: Meter) -> Iterator[str]:
         failed = [narrow(meter.timed, matchers) for matchers in meter.failures] or [meter.unclear]
-        fields = {"requests": meter.requests, "failed": failed, "errors": [meter.errors], "refused": [meter.refused]}
+        refused = narrow(meter.timed, meter.refusals) if meter.refusals else meter.refused
+        fields = {"requests": meter.requests, "failed": failed, "errors": [meter.errors], "refused": [refused]}
         for field, selectors in fields.items():
             for number, selector in enumerate(filter(None, selectors)):
                 of_scrapes = f"sum by (destination, {TARGET}) ({copy_destination(selector, self._metrics.label)})"

@@ -24,6 +24,8 @@ _LOOKBACK_S = 3600
 _PATIENCE_S = 1
 """A client that leaves sooner has changed its mind. One that has waited this long may have met a hang."""
 _STEP_MIN = 5
+_FIRST_SCRAPE_S = 120
+"""A process has been scraped within this time after its start."""
 
 
 class GatewayCounters:
@@ -71,7 +73,8 @@ class GatewayCounters:
         @cache
         def count(selector: str) -> dict[str, float]:
             by_label = defaultdict[str, float](float)
-            for series in ask_whole(self.store, self._select_growth(selector, self._find_lookback(day)), midnight):
+            query = self._select_growth(selector, self._find_lookback(day), is_rare=selector == meter.errors)
+            for series in ask_whole(self.store, query, midnight):
                 labels = dict[str, str](series.labels)
                 if series.points and (instance := labels.get("instance", "")) in instances:
                     answering.add(instance)
@@ -99,13 +102,16 @@ class GatewayCounters:
         last = max((earlier for earlier in self._minutes if earlier < day), default=None)
         return _LOOKBACK_S + ((day - last).days * _DAY_S - self._minutes[last] * 60 if last else 0)
 
-    def _select_growth(self, counter: str, lookback_s: int) -> Query:
+    def _select_growth(self, counter: str, lookback_s: int, *, is_rare: bool) -> Query:
         """Return a query for how much a counter grew in a day, by process and destination.
 
         A series begins with its first request, so `increase()` misses a burst of errors. Its highest value less the
         last one before the day has that, but not what follows a restart, so the greater of both counts. A new series
         only starts from zero if its process was scraped before the day, or is that new. Series that only differ in
         labels that Prometheus adds are one counter.
+
+        Both miss a burst that follows a restart. For a rare counter, that can be most of the day's growth, so its
+        minutes are added up too, which costs more.
         """
         lookback = f"[{lookback_s}s] offset 1d"
         own = f"destination, {TARGET}, {self.metrics.parts}"
@@ -119,8 +125,19 @@ class GatewayCounters:
         is_new = f"{self.metrics.started} > time() - {_DAY_S + lookback_s}"
         trusted = f"({rise}) and on ({TARGET}) (last_over_time({self.sign}{lookback}) or {is_new})"
         increase = f'label_replace({gather("sum", f"increase({counter}[1d])")}, "part", "increase", "", "")'
-        growth = f"sum by (destination, {TARGET}) (max without (part) ({increase} or ({trusted})))"
+        estimates = f"{increase} or ({trusted})"
+        if is_rare:
+            steps = self._select_steps(gather("max", counter), gather("max", f"{counter} offset 1m"))
+            estimates += f' or label_replace({steps}, "part", "steps", "", "")'
+        growth = f"sum by (destination, {TARGET}) (max without (part) ({estimates}))"
         return Query(TRAFFIC, f"max by (destination, instance) ({growth})", ("destination", "instance"))
+
+    def _select_steps(self, now: str, before: str) -> str:
+        """Return PromQL for the sum of a counter's growth in each minute, at processes that started during the day."""
+        started = f"({self.metrics.start_time})"
+        from_zero = f"{now} and on ({TARGET}) ({self.sign} offset 1m or {started} > time() - {_FIRST_SCRAPE_S})"
+        steps = f"sum_over_time((({now} - {before}) >= 0 or ({from_zero}))[{_DAY_S - 1}s:1m])"
+        return f"({steps} and on ({TARGET}) ({started} > time() - {_DAY_S}))"
 
 
 def list_gateways(store: MetricStore, cluster: FactSet) -> dict[GatewayCounters, str]:
@@ -144,5 +161,11 @@ def _build_tally(day: date, meter: Meter, count: Callable[..., float], *, has_ti
     else:
         unanswered += max(0, requests - timed)
     caveats = Caveats(min(requests, failed), round(failed_seconds, 3), min(requests, round(unanswered)))
-    seconds = round(count(meter.duration) * meter.unit_s, 3)
+    seconds = count(meter.duration) * meter.unit_s
+    if meter.refusals and (refused := min(timed - failed, round(count(meter.timed, meter.refusals)))) > 0:
+        refused_seconds = count(meter.duration, meter.refusals) * meter.unit_s
+        if refused_seconds / refused < max(_PATIENCE_S, seconds / timed):  # a quick refusal is no fast answer
+            timed -= refused
+            seconds = max(0, seconds - refused_seconds)
+    seconds = round(seconds, 3)
     return Tally(day, requests, min(requests, round(errors)) if meter.errors else None, timed, seconds, caveats)
