@@ -226,7 +226,9 @@ def _find_long_pauses(
     pauses = [timedelta(days=older - newer) for newer, older in pairwise(ages_in_days)] or [timedelta(days=1)]
     # A schedule may skip weekends, so a pause of up to three times the median is usual.
     usual = [pause for pause in pauses if pause <= _WEEKEND * median_high(pauses)]
-    longest = timedelta(days=ceil(planned / timedelta(days=1))) if planned else max(usual)
+    longest = max(usual)
+    if planned:  # the record only has whole days
+        longest = min(longest, timedelta(days=ceil(planned / timedelta(days=1))))
     return [pause for pause in (idle, *pauses) if pause > longest + _LATE], min(*usual, longest)
 
 

@@ -46,7 +46,7 @@ def list_streaks[R: _Run](runs: Iterable[R]) -> list[Streak[R]]:
 
 def keep_streaks[R: _Run](runs: Iterable[R]) -> list[R]:
     """Return only the runs that `list_streaks` needs. A cluster can have thousands, nearly all of them successes."""
-    kept = []
+    kept: list[R] = []
     for streak in list_streaks(runs):
         kept.extend(dict.fromkeys((streak.first, streak.last)))
     return kept
