@@ -116,6 +116,12 @@ def test_the_leftover_status_of_a_helm_repository_for_oci_means_nothing(reposito
     assert compare(facts) == expected
 
 
+@pytest.mark.parametrize(("ready", "health"), [(1, "Healthy"), (0, "Unknown")])
+def test_a_release_without_pods_is_only_healthy_while_its_controller_runs(ready, health):
+    facts = read_objects([release(), controller("helm-controller", ready)])
+    assert [each.health for each in applications(facts) if each.gitops] == [health]
+
+
 def test_an_unread_kind_of_source_only_costs_the_applications_that_use_it():
     facts = read_shop(kustomization(), source())
     assert compare(without(facts, "flux_buckets")) == "Synced"

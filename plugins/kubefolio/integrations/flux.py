@@ -307,7 +307,7 @@ def list_deliveries(facts: FactSet) -> Iterator[Delivery]:
             sync = Text("Unknown")
         yield Delivery(
             application=replace(application, sources=sources, sync=sync),
-            state=_find_state(application),
+            state=_find_state(application, facts),
             watches_health=False,
             not_compared=doubt or Missing(_explain_unknown_sync(application), "not-reported"),
             is_faulty=fault is not None,
@@ -404,7 +404,9 @@ def _is_down(controller: Recogniser, facts: FactSet) -> bool:
     return not all(shard.ready for shard in wanted)
 
 
-def _find_state(application: GitopsApplication) -> HealthState | None:
+def _find_state(application: GitopsApplication, facts: FactSet) -> HealthState | None:
+    if application.health == "Healthy" and application.kind in _list_unreconciled_kinds(facts):
+        return None
     if application.last_sync == "failed" and application.revision and application.sync == "OutOfSync":
         return "update-failed"
     return _STATES.get(application.health)

@@ -6,9 +6,9 @@ from kubefolio.facts.network import MonitorChoice
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import KnownChart
 from kubefolio.integrations.shared.common import LABELS, Kind, SelectorWire, label, selector
-from kubefolio.integrations.shared.decode import Text, constant, convert
+from kubefolio.integrations.shared.decode import Conversion, Text, constant, convert
 
-MONITOR = {
+MONITOR: dict[str, str | Conversion] = {
     "selector": "spec.selector",
     "any_namespace": "spec.namespaceSelector.any",
     "namespaces": "spec.namespaceSelector.matchNames[]",
