@@ -37,7 +37,8 @@ def list_failures(objects):
             yield fail(_stop_node)
         if kind == "PersistentVolumeClaim":
             yield fail(_lose_volume)
-        if kind == "PodVolumeBackup" and _name_backup(item) == place_of(_find_last_backup(objects))[1]:
+        is_saved = kind == "PodVolumeBackup" and status["phase"] == "Completed"
+        if is_saved and _name_backup(item) == place_of(_find_last_backup(objects))[1]:
             yield fail(_fail_volume_backup)
         if kind == "Backup" and item is _find_last_backup(objects):
             yield fail(_fail_backup)

@@ -44,7 +44,7 @@ MORE_IS_BETTER = re.compile(
 )
 LESS_IS_BETTER = re.compile(r"applications\.(degraded|internet)|failure\..*|gitops\.unmanaged")
 TROUBLE = re.compile(
-    r"(?i)kf-state--(bad|warn)|fail|not ready|is down|already down|expired|isn't available|not compared|lost|faulted"
+    r"(?i)kf-state--(bad|warn)|fail|not ready|is down|already down|expired|isn't available|not compared|lost|not complete|no backup"
 )
 
 
@@ -83,7 +83,8 @@ def list_names(failure, item, site):
     """Return the names by which a reader finds what failed: its own, and that of its application."""
     namespace, name = failure.place
     if failure.kind == "PodVolumeBackup":
-        return {item["spec"]["pod"]["namespace"]}
+        namespace = item["spec"]["pod"]["namespace"]
+        name = item["metadata"]["annotations"]["velero.io/pvc-name"]
     names = {name}
     for application in site.page_data.all_with_apart:
         owned = (*application.workloads, *application.pods, *application.claims)

@@ -17,6 +17,6 @@ def test_a_faulted_volume_fails_its_application_even_while_the_pod_is_ready(robu
     for edition in (facts, public(facts)):
         assert [each.health for each in applications(edition)] == ["Degraded" if has_failed else "Healthy"]
     pages = render_pages(facts)
-    assert ("no usable replica of orders-1" in read_text(pages["applications/shop"])) == has_failed
-    assert ("shop/orders-1 Failed: no usable replica" in read_text(pages["architecture"])) == has_failed
+    assert ("orders-1 is lost, or has no usable replica" in read_text(pages["applications/shop"])) == has_failed
+    assert ("shop/orders-1 Lost, or no usable replica" in read_text(pages["architecture"])) == has_failed
     assert ("A volume lacks replicas" in read_text(pages["applications/shop"])) == (robustness == "degraded")

@@ -106,10 +106,14 @@ def date_backups(volumes: Iterable[Stored]) -> datetime | None:
 
 
 def list_faulted(claims: Iterable[VolumeClaim], facts: FactSet) -> list[VolumeClaim]:
-    """Return the claims whose volume has no usable replica. A working copy is made again, so it doesn't count."""
+    """Return the claims whose volume is lost, or has no usable replica. A working copy is made again."""
     volumes = index_volumes(facts)
-    faulted = (claim for claim in claims if claim.volume in volumes and volumes[claim.volume].is_faulted)
-    return [claim for claim in faulted if claim.holds_own_data]
+    faulted = []
+    for claim in claims:
+        has_no_replica = claim.volume in volumes and volumes[claim.volume].is_faulted
+        if claim.holds_own_data and (has_no_replica or claim.phase == "Lost"):
+            faulted.append(claim)
+    return faulted
 
 
 def name_class(claim: VolumeClaim) -> str:

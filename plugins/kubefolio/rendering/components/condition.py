@@ -43,7 +43,7 @@ _WORDS: Mapping[str, tuple[str, str]] = {
 """States with more exact words than those in `HEALTH`."""
 _EXPLANATIONS: Mapping[str, str] = {
     "run-failed": mark("Job: {name}"),
-    "volume-faulted": mark("Longhorn has no usable replica of {name}"),
+    "volume-faulted": mark("{name} is lost, or has no usable replica"),
     "dead-end": mark("Requests for the Service {name} reach no pod"),
     "waiting": mark("Argo CD waits for an object other than its pods"),
     "overdue": mark("{name} hasn't succeeded for several of its schedules"),

@@ -47,7 +47,7 @@ def warn_of_outages(page_data: PageData, application: Application) -> Iterator[H
     if not (page_data.site.is_private and application.is_local):
         return
     for claim in list_faulted(application.claims, page_data.facts):
-        yield HeadedNote(tr("Volume failed"), tr("Longhorn has no usable replica of {name}", name=claim.name) + ".")
+        yield HeadedNote(tr("Volume failed"), tr("{name} is lost, or has no usable replica", name=claim.name) + ".")
     yield from _warn_of_certificates(page_data, application)
     dead = list_dead_proxies(application, page_data.facts)
     if names := sorted({name for of_way in dead for name in of_way}):

@@ -78,7 +78,7 @@ class ApplicationRow:
     @property
     def further_remarks(self) -> list[str]:
         """The remarks that don't repeat its health."""
-        repeated = tr("A job failed") if self.state.text == tr("Last run failed") else ""
+        repeated = tr("A job failed") if self.state.text == tr("Last run failed") else self.state.text
         return [remark for remark in self.remarks if remark != repeated]
 
 

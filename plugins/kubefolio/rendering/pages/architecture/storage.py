@@ -82,7 +82,7 @@ class StorageSection:
     systems: tuple[HeadedNote, ...] = ()
     """Storage systems by name, with their health and usage."""
     faulted: tuple[str, ...] = ()
-    """The claims whose volume has no usable replica."""
+    """The claims whose volume is lost, or has no usable replica."""
 
 
 def build_storage_section(page_data: PageData) -> StorageSection:
