@@ -21,6 +21,11 @@ OFFERED = RELEASES[NEWEST]
 KEY = find_key(NEWEST)
 REMOVED_OPTIONS = {"redirects", "aliases.key_env"}
 """Each needs an upgrade step."""
+WITHOUT_ANSWER = (
+    "network\nexposure: network shown by ['Gateway', 'HTTPRoute', 'Service']",
+    "unknown\nexposure: not known: the owner hasn't said yet whether the internet reaches it",
+)
+"""1.9.0 called a private address private, although its snapshot doesn't say whether a port is forwarded."""
 
 
 @pytest.fixture(scope="module")
@@ -110,4 +115,5 @@ def test_its_script_prints_the_same(tmp_path, monkeypatch, capsys):
     shutil.copy(FOLDER / NEWEST / "private.json", ".")
     monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY)  # so that the key which the script sets is undone
     runpy.run_path(str(FOLDER / NEWEST / "use_api.py"))
-    assert capsys.readouterr().out == (FOLDER / NEWEST / "use_api.txt").read_text("utf-8")
+    printed = (FOLDER / NEWEST / "use_api.txt").read_text("utf-8")
+    assert capsys.readouterr().out == printed.replace(*WITHOUT_ANSWER)

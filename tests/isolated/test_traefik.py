@@ -22,8 +22,10 @@ from kubefolio.facts.proxies import Cloudflared, Traefik
 from kubefolio.integrations.cloudflare_tunnel import parse_rules
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.dead_ends import DEAD_ENDS
+from kubefolio.model.reach.upstreams import BEHIND_PRIVATE_PROXY, UNREAD_UPSTREAMS
 from kubefolio.model.zones import state_exposure
 from kubefolio.sources import kubernetes
+from tests.editions import answered
 from tests.isolated.traefik_setups import AUTH_ADDRESS, FILE, NAMES, PORTS, Door, Setup, build_applications
 from tests.model.reach import TUNNEL
 from tests.real.servers.etcd import removing_new_objects
@@ -107,7 +109,7 @@ def add_tunnel(facts, rules=None):
 
 def list_owners(setup, facts, arrived):
     """Yield what an owner may have in front of Traefik: its name, the facts, and the requests that it lets in."""
-    yield "addresses alone", facts, set()
+    yield "addresses alone", answered(facts), set()
 
     door = setup.random.choice(setup.doors)
     beside = [other for other in setup.doors if other.namespace == door.namespace]
@@ -136,7 +138,7 @@ def list_owners(setup, facts, arrived):
     rules = parse_rules({"ingress": [{"hostname": "*.example.com", "service": origin}]}, "tunnel")
     yield (
         f"tunnel's rules: {origin}",
-        add_tunnel(facts, rules),
+        add_tunnel(answered(facts), rules),
         {request for request in in_domain if (request.door, request.tls) == (door, tls)},
     )
 
@@ -182,7 +184,9 @@ def compare(setup, facts, arrived, anonymous, zones):
         for name in NAMES:
             expected = find_zone({request for request in arrived if request.name == name}, let_in)
             zone = by_name[name].zone
-            zones[zone] += 1
+            reason = getattr(by_name[name].exposure, "reason", None)
+            if reason not in (UNREAD_UPSTREAMS, BEHIND_PRIVATE_PROXY):  # only the owner can settle those
+                zones[zone] += 1
             if zone not in (expected, "unknown") and not is_rightly_dead(by_name[name], arrived):
                 yield f"{setup.instances[0]} {name}, {owner}: {zone}, but Traefik says {expected}"
     for application in applications(facts):

@@ -22,6 +22,7 @@ from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.model.applications import applications
 from kubefolio.sources import kubernetes
 from kubefolio.sources.kubernetes.tunnels import ask_named, record_answers
+from tests.editions import answered
 from tests.model.manifests import service, thing
 from tests.privacy import public
 from tests.real.servers.etcd import removing_new_objects
@@ -130,7 +131,7 @@ def test_only_the_option_that_init_writes_lets_a_build_ask(settings, tmp_path, m
     written = load_settings(tmp_path / "portfolio/mkdocs.yml")
     assert (written.sources.kubernetes.tunnels, written.exposure) == ((URL,), None)
     facts = read(written.sources.kubernetes)
-    assert zones(facts) == ZONES
+    assert zones(answered(facts)) == ZONES
     assert b"unkept" not in encode_snapshot(facts)
     assert b"planted" not in encode_snapshot(public(facts))
 
@@ -186,7 +187,7 @@ def test_the_proxy_of_its_service_is_enough(cluster, facts, tmp_path):
         cluster.server.kubectl("create", "clusterrolebinding", "viewer", "--clusterrole=viewer", "--user=viewer")
         facts = read(kubernetes.KubernetesSettings(kubeconfig=str(cluster.server.kubeconfig)))
         wait_until(lambda: ask_tunnels(facts, viewer).urls, "the Service has endpoints")
-        assert zones(ask_tunnels(facts, viewer).facts) == ZONES
+        assert zones(answered(ask_tunnels(facts, viewer).facts)) == ZONES
 
 
 def test_a_pod_asks_through_the_service_that_init_advises(cluster, settings, facts, answers):

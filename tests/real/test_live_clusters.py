@@ -20,6 +20,7 @@ from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from tests.cli.writers.test_starter import build
 from tests.comparisons import CASES
+from tests.editions import answered
 from tests.model.manifests import WORLDS
 from tests.real.conftest import skip_or_fail_without_server
 from tests.real.reading import NOW
@@ -105,7 +106,8 @@ def test_distribution_runtime_and_software_are_detected(cluster: tuple[str, Clus
 
 def test_applications_are_found_without_a_gitops_controller(cluster: tuple[str, Cluster]) -> None:
     name, one = cluster
-    assert {(each.name, each.deployed_by, each.zone) for each in applications(one.facts)} == APPLICATIONS[name]
+    listed = applications(answered(one.facts))
+    assert {(each.name, each.deployed_by, each.zone) for each in listed} == APPLICATIONS[name]
 
 
 def test_new_site_builds_strictly_without_text_from_the_example(cluster: tuple[str, Cluster], tmp_path: Path) -> None:

@@ -66,6 +66,7 @@ def build(server, dump, tmp_path_factory):
         site = SmallSite(tmp_path_factory.mktemp(variant), "zensical" if variant == "zensical" else "mkdocs")
         source = {"dump": str(dump)} if variant == "dump" else {"kubeconfig": str(server.kubeconfig)}
         options = {"engine": site.engine, "look": variant != "material", "sources": {"kubernetes": source}}
+        options["exposure"] = {"internet": []}
         config = {
             "site_name": "Untidy",
             "theme": {"name": "material", "font": False},
