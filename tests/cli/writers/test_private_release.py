@@ -142,7 +142,8 @@ def write_private_release():
 def test_the_internet_is_judged_alike_before_and_after_the_sync(values, objects, level, text):
     write_private_release()
     change(VALUES, host="docs.example.com", networkPolicy={"from": ["edge"]}, **values)
-    (planned,) = check_access(reach.cluster(*objects))
+    answer = {} if reach.TUNNEL in objects else {"internet": []}  # it would also settle where the tunnel leads
+    (planned,) = check_access(reach.cluster(*objects, **answer))
     assert (planned.level, text in planned.text) == (level, True), planned.text
 
     synced = render(VALUES)
@@ -150,7 +151,7 @@ def test_the_internet_is_judged_alike_before_and_after_the_sync(values, objects,
         if manifest["kind"] == "Ingress" and objects:
             manifest["status"] = objects[0]["status"]
     change(VALUES, **{key: {} for key in values})
-    assert list(check_access(reach.cluster(*objects, *synced))) == [planned]
+    assert list(check_access(reach.cluster(*objects, *synced, **answer))) == [planned]
 
 
 def test_a_route_among_the_extra_objects_fails_before_it_is_synced():
@@ -166,7 +167,7 @@ def test_a_balancer_among_the_extra_objects_gets_an_address_like_the_others():
     balancer = reach.balancer("docs/lb", reach.HOME, selector={"app.kubernetes.io/name": "kubefolio"})
     change(VALUES, extraObjects=[balancer | {"status": {}}])
     for existing, level in (([], "error"), ([balancer], "ok")):
-        (finding,) = check_access(reach.cluster(reach.balancer("edge/lb", reach.PUBLIC), *existing))
+        (finding,) = check_access(reach.cluster(reach.balancer("edge/lb", reach.PUBLIC), *existing, internet=[]))
         assert finding.level == level
 
 
@@ -228,7 +229,9 @@ def test_a_route_that_only_one_entry_point_refuses_fails():
         ([], "ok"),
         (["--entrypoints.websecure.http.middlewares=edge-gone@kubernetescrd"], "error"),
     ):
-        (finding,) = check_access(reach.cluster(*running(*arguments, address=reach.HOME), to_site() | {"status": {}}))
+        (finding,) = check_access(
+            reach.cluster(*running(*arguments, address=reach.HOME), to_site() | {"status": {}}, internet=[])
+        )
         assert finding.level == level, finding.text
 
 
@@ -256,7 +259,7 @@ def test_a_rule_of_a_tunnel_counts_although_an_earlier_one_takes_its_host(earlie
     write_private_release()
     rules = [earlier, {"hostname": f"{host}.example.com", "service": f"http://{target}.svc"}]
     route = [*running(address=reach.HOME), to_site() | {"status": {}}] if "traefik" in target else []
-    (finding,) = check_access(reach.cluster(*route, rules=rules))
+    (finding,) = check_access(reach.cluster(*route, rules=rules, internet=[]))
     assert (finding.level, "tunnel/cloudflared" in finding.text) == (level, level == "error"), finding.text
 
 
@@ -265,7 +268,7 @@ def test_a_balancer_without_an_address_fails(is_running, is_planned):
     write_private_release()
     pending = reach.balancer("docs/lb", selector={"app.kubernetes.io/name": "kubefolio"})
     change(VALUES, extraObjects=[pending] if is_planned else [])
-    (finding,) = check_access(reach.cluster(*[pending] if is_running else []))
+    (finding,) = check_access(reach.cluster(*[pending] if is_running else [], internet=[]))
     assert finding.level == "error"
     assert "can't tell whether the internet reaches the private site through Service docs/lb" in finding.text
 

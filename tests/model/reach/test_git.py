@@ -108,6 +108,6 @@ def test_one_answer_gives_every_application_of_upstreams_charts_a_zone():
 @pytest.mark.comparison
 @pytest.mark.parametrize("name", HOMELABS)
 def test_nine_of_ten_applications_with_a_route_have_a_zone(name):
-    facts = state_exposure(read(CASES / "gitops" / name), HOMELABS[name])
+    facts = answered(state_exposure(read(CASES / "gitops" / name), HOMELABS[name]))
     zones = [application.zone for application in applications(facts) if application.routes]
     assert zones.count("unknown") / len(zones) <= 0.1

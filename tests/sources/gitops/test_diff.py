@@ -20,7 +20,7 @@ COMMENT = """### This opens grafana to the internet
 
 | | | Before | After |
 |---|---|---|---|
-| **Check** | grafana | Private network: `grafana.stonegarden.dev` | The internet: `grafana.stonegarden.dev` |
+| **Check** | grafana | Through internal: `grafana.stonegarden.dev` | The internet: `grafana.stonegarden.dev` |
 | Removed | whoami |  |  |
 | Upgraded | Jellyfin | 10.11.11 | 10.11.12 |
 """
@@ -57,7 +57,9 @@ def test_pull_request_comment_lists_new_internet_exposure(repository: GitFolder)
 @pytest.mark.slow
 def test_a_single_commit_is_compared_with_the_work_tree(repository: GitFolder) -> None:
     said = diff(repository, "HEAD~1")
-    assert "Opened    grafana  Private network: grafana.stonegarden.dev → The internet: grafana.stonegarden.dev" in said
+    assert (
+        "Opened    grafana  Through internal: grafana.stonegarden.dev → The internet: grafana.stonegarden.dev" in said
+    )
     assert "  Removed   whoami\n  Upgraded  Jellyfin 10.11.12\n" in said
     assert diff(repository, "HEAD") == "\n  ✓ No changes in 36 applications.\n"
 
