@@ -47,8 +47,8 @@ def state_exposure(facts: FactSet, stated: StatedExposure | None) -> FactSet:
 def _may_have_been_saved_with(public: FactSet, stated: StatedExposure) -> bool:
     """Return False if the owner calls something public and a snapshot has nothing public: it's older than that."""
     ways = list_route_ways(public)
-    for exposed in seen(public.services, public.declared_applications):
-        ways += exposed.ways
+    ways += (way for service in seen(public.services) for way in service.ways)
+    ways += (way for declared in seen(public.declared_applications) for way in declared.ways)
     ways += filter(None, (each.way for each in seen(public.nodes, *pick(public, WORKLOAD_FIELDS))))
     return not stated.internet or any(way.zone == "internet" for way in ways)
 
