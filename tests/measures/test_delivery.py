@@ -215,6 +215,15 @@ def test_a_commit_that_waits_counts_in_the_lead_time() -> None:
     assert measure("lead_time", changed(facts, sync=U("OutOfSync"))).bounds == ((10 + 1440) / 2, inf)
 
 
+@pytest.mark.parametrize(
+    ("status", "text"),
+    [({}, "10 min"), ({"is_unhydrated": True}, "at least 10 min"), ({"sync": U("Unknown")}, "at least 10 min")],
+)
+def test_without_a_comparison_a_later_commit_may_wait_or_have_changed_nothing(status, text) -> None:
+    facts = with_commits(deployed(at(1, "12:00"), at(2, "12:00")), at(2, "11:50"), at(3, "12:00"))
+    assert measure("lead_time", changed(facts, **status)).text.replace("\xa0", " ").startswith(text)
+
+
 def with_outage(facts: FactSet, start: datetime, minutes: int) -> FactSet:
     """Return facts in which everything was down for some minutes."""
     first = minute_of(start)
