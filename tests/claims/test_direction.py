@@ -143,8 +143,8 @@ def test_a_target_without_a_direction_gets_advice_and_stops_no_build(tmp_path):
     command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
     by_mkdocs = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert by_mkdocs.returncode == 0, by_mkdocs.stderr
-    for output, numbers in ((by_mkdocs.stderr, "123"), (site.succeed("build"), "123"), (site.succeed("check"), "12")):
-        for number in numbers:
+    for output in (by_mkdocs.stderr, site.succeed("build"), site.succeed("check")):
+        for number in "123":
             assert f'Write ">= {number}" or "<= {number}"' in " ".join(output.split())
     assert {claim["verdict"] for claim in json.loads(site.read("site/evidence.json"))["claims"]} == {"cannot-tell"}
     assert unescape(site.read("site/index.html")).count("Can't tell") == 2

@@ -146,7 +146,7 @@ def list_macros(
         first, *others = (locate_in_page(build.left_out.docs / path(), source, position) for position in positions)
         place = Place(f"docs/{build.links.names.mask_path(path())}", first)
         more = f". Likewise at line {', '.join(map(str, others))}" if any(others) else ""
-        build.prose.advice.append(Problem(Severity.ADVICE, f"{_EITHER_WAY}{more}", *place, cause="ambiguous-macro"))
+        build.prose.advice.append(Problem(Severity.ADVICE, f"{_EITHER_WAY}{more}", *place, cause="ambiguous-text"))
 
     return {"measure": measure, "claim": claim, "portfolio": portfolio, DOUBT_MACRO: doubt}
 

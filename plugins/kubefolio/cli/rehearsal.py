@@ -55,7 +55,7 @@ def rehearse_build(site: OwnSite) -> list[ResultLine]:
         is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
-        elif is_about_git or problem.cause == "ambiguous-macro":
+        elif is_about_git or problem.cause == "ambiguous-text":
             findings.append(replace(finding, level="warning"))
         elif STRICT.stops_at(problem):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))

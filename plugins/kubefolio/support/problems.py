@@ -13,7 +13,7 @@ SourceFailure = Literal["failed", "unreachable", "unknown-context", "unknown-ref
 """What's wrong with a source. After `chart` and `tunnel`, the rest of it is still read."""
 PreviewNews = Literal["serving", "reloaded", "metrics-pending", "metrics-read"]
 """What a preview notes as it goes on. The subject of `serving` is its URL."""
-Cause = Literal["", "takeover", "unknown-name", "unchecked-claim", "ambiguous-macro"] | SourceFailure | PreviewNews
+Cause = Literal["", "takeover", "unknown-name", "unchecked-claim", "ambiguous-text"] | SourceFailure | PreviewNews
 
 
 class Severity(IntEnum):
