@@ -40,8 +40,11 @@ def scrape(metric, values, **labels):
     return "".join(f"{metric}{{{names}}} {value} {at * 60 - 7}\n" for at, value in samples if value is not None)
 
 
-def gatus(case, every_s=60, paused=(), failed=(), restarts=(), *, has_counter=True):
-    """Yield an endpoint whose checks are up to ten seconds late. Its metrics are gone from a restart to a result."""
+def gatus(case, every_s=60, paused=(), failed=(), restarts=(), queue_s=0, *, has_counter=True):
+    """Yield an endpoint whose checks are up to ten seconds late, and `queue_s` more after a failure.
+
+    Its metrics are gone from a restart to a result.
+    """
     chance = random.Random(case)  # noqa: S311
     due_s = START * 60 - 30
     last = None
@@ -55,6 +58,7 @@ def gatus(case, every_s=60, paused=(), failed=(), restarts=(), *, has_counter=Tr
             if minute not in paused:
                 last = int(minute not in failed)
                 counts = counts | {last: counts.get(last, 0) + 1}
+                due_s += 0 if last else queue_s
         states.append((last, counts))
     labels = {"cluster": case, "name": "blog", "type": "HTTP"}
     yield scrape("gatus_results_endpoint_success", [result for result, _ in states], **labels)
@@ -97,6 +101,8 @@ def list_samples():
         yield from gatus(f"paused-{every_s}", every_s, paused=BAD)
     yield from gatus("no-counter", has_counter=False)
     yield from gatus("failing", failed=BAD)
+    yield from gatus("timing-out", failed=BAD[:18], queue_s=240)
+    yield from gatus("failed-paused", paused=BAD[2:-2], failed=BAD)
     yield from gatus("paused-restart", paused=BAD, restarts=[INNER.start])
     yield from traefik("paused-restart")
     yield from gatus("paused-errors", paused=BAD)
@@ -177,6 +183,16 @@ def test_a_probe_that_was_broken_at_first_does_not_make_its_host_younger(collect
 @pytest.mark.parametrize("case", [*OUTAGES, "failing"])
 def test_a_real_outage_stays(collect, case):
     assert collect(case) == pytest.approx((len(BAD), 0), abs=1)
+
+
+def test_an_outage_stays_while_timeouts_slow_down_the_checks(collect):
+    down_min, unobserved_min = collect("timing-out")
+    assert down_min >= 15
+    assert unobserved_min <= 5
+
+
+def test_failures_around_a_pause_do_not_stand_for_it(collect):
+    assert collect("failed-paused") == pytest.approx((4, len(BAD) - 4), abs=2)
 
 
 def test_a_real_outage_stays_while_the_probe_is_broken_too(collect):

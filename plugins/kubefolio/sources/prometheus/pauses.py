@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.series import PROBE_LABELS
-from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, combine, intersect
+from kubefolio.facts.uptime import DAY_MIN, Span, Timeline, clip, combine, count_observed, intersect
 from kubefolio.sources.prometheus.minutes import choose_piece_length
 from kubefolio.sources.prometheus.repeats import ask_in_pieces, pair_with_usual
 from kubefolio.sources.prometheus.store import MetricStore, Minutes
@@ -24,6 +24,8 @@ _EARLIER_MIN = DAY_MIN
 """So much time before the wanted minutes shows how often an endpoint is checked."""
 _LATENESS = 1.5
 """A wait may be so many times the usual one, and a minute more, because checks queue and scrapes drift."""
+_LONGEST_QUEUE_MIN = 15
+"""In an outage, a check may wait so long for the timeouts of the others."""
 
 
 def is_gatus(labels: Labels) -> bool:
@@ -40,7 +42,8 @@ def read_pauses(store: MetricStore, series: Mapping[Labels, Timeline]) -> Minute
     pauses = []
     for labels, waits in answer.series:
         sampled = series.get(labels, ())  # a counter also stands still while it isn't scraped
-        pauses.append((labels, intersect([tuple(_list_overdue(waits)), sampled])))
+        overdue = tuple(wait for wait in _list_overdue(waits) if not _is_queued(wait, sampled))
+        pauses.append((labels, intersect([overdue, sampled])))
     return Minutes(pauses, answer.warnings)
 
 
@@ -49,3 +52,10 @@ def _list_overdue(waits: Timeline) -> Iterator[Span]:
     for wait, usual_min in pair_with_usual(waits):
         if wait.minutes > _LATENESS * usual_min + 1:
             yield Span(wait.start + usual_min, wait.end, 0)
+
+
+def _is_queued(wait: Span, results: Timeline) -> bool:
+    """Return whether a wait is short, and between two failures. It's then a part of that outage."""
+    with_next_result = clip(results, wait.start, wait.end + 1)
+    failed_min = count_observed(span for span in with_next_result if span.share == 0)
+    return wait.minutes <= _LONGEST_QUEUE_MIN and failed_min > wait.minutes
