@@ -9,10 +9,12 @@ from collections.abc import Collection, Iterator
 from functools import cache
 
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import pick
 from kubefolio.facts.image import parse_image
-from kubefolio.facts.merge import seen
+from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.software import Software, list_discreet, plain
-from kubefolio.facts.workloads import Workload
+from kubefolio.model import ownership
+from kubefolio.model.selection import index_pods
 from kubefolio.model.software import our_software
 from kubefolio.privacy.applications.belongings import list_applications, list_programs
 from kubefolio.privacy.decisions import Decisions
@@ -35,9 +37,9 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
         named = filter(None, map(our_software().of_certain_name, list_key_runs(application.name)))
         for program in run_by_it.union(named) & list_discreet():
             places[program].add((application.namespace, application.name))
-    for workload, program in _list_outside_applications(shown):
-        running[program].append(workload.name)
-        places[program].add((workload.namespace, workload.name))
+    for (namespace, name), program in _list_outside_applications(shown):
+        running[program].append(name)
+        places[program].add((namespace, name))
     programs = []
     for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
         # To publish a mere namesake isn't to publish the program that runs beside it.
@@ -46,17 +48,30 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
     return tuple(programs)
 
 
-def _list_outside_applications(shown: Collection[FactSet]) -> Iterator[tuple[Workload, Software]]:
+def _list_outside_applications(shown: Collection[FactSet]) -> Iterator[tuple[NamespaceAndName, Software]]:
     """Yield the discreet programs of workloads that no application has. Pages name those too, as when they fail."""
     catalogue = our_software()
-    listed = {id(workload) for application in list_applications(shown) for workload in application.workloads}
     for facts in shown:
-        for workload in seen(facts.deployments, facts.stateful_sets, facts.daemon_sets, facts.cron_jobs):
-            if id(workload) in listed:
-                continue
-            programs = {catalogue.of_image(container.image) for container in workload.containers}
-            programs.update(map(catalogue.of_certain_name, list_key_runs(workload.name)))
-            yield from ((workload, program) for program in list_discreet() & programs)
+        for place, images in _list_unlisted_images(facts):
+            programs = set(map(catalogue.of_image, images))
+            programs.update(map(catalogue.of_certain_name, list_key_runs(place[1])))
+            yield from ((place, program) for program in list_discreet() & programs)
+
+
+def _list_unlisted_images(facts: FactSet) -> Iterator[tuple[NamespaceAndName, list[str]]]:
+    """Yield the images of each workload that no application has. A pod stands for an owner of another kind."""
+    listed = {id(part) for each in list_applications([facts]) for part in (*each.workloads, *each.pods)}
+    workloads = seen(*pick(facts, WORKLOAD_FIELDS))
+    for workload in workloads:
+        is_scheduled = workload.owner is not None and workload.owner.kind == "CronJob"
+        if id(workload) not in listed and not is_scheduled:
+            yield (workload.namespace, workload.name), [container.image for container in workload.containers]
+    pods_by_owner = index_pods(facts)
+    for key in pods_by_owner.keys() - map(ownership.key_of, workloads):
+        kind, namespace, owner = key
+        for pod in pods_by_owner[key]:
+            if id(pod) not in listed:
+                yield (namespace, pod.name if kind == "Node" else owner), [image for image, _ in pod.images]
 
 
 def names_unchosen(recorded: str, decisions: Decisions, running: Collection[DiscreetProgram]) -> bool:
@@ -91,7 +106,7 @@ def _is_published(program: Software, decisions: Decisions, applications: Collect
 def _may_have_any(found: Found) -> bool:
     """Return False if no text has the words of such a program. That's far quicker than listing the applications."""
     charts = (text for text, field in found["references"].items() if "chart" in field)
-    texts = (*found["applications"], *found["names"], *found["workloads"], *found["images"], *charts)
+    texts = (*found["applications"], *found["names"], *found["workloads"], *found["objects"], *found["images"], *charts)
     words = set(WORD.findall(" ".join(texts).lower()))
     return any(map(words.issuperset, _list_spellings()))
 
