@@ -27,6 +27,13 @@ CRASHING = {
     "conditions": NOT_READY,
     "containerStatuses": [{"name": "main", "state": {"waiting": {"reason": "CrashLoopBackOff"}}}],
 }
+STEP_FAILED = {
+    "conditions": NOT_READY,
+    "containerStatuses": [
+        {"name": "main", "state": {"terminated": {"reason": "Error", "exitCode": 1}}},
+        {"name": "sidecar", "state": {"running": {}}},
+    ],
+}
 FAILED = {"failed": 1, "conditions": [{"type": "Failed", "status": "True"}]}
 
 
@@ -94,6 +101,7 @@ def test_a_failing_workload_is_named_and_changes_no_total(name, objects):
         owned_pod("default/debug", "", "", **CRASHING),
         owned_pod("kube-system/coredns-1a2b3-old", "ReplicaSet", "coredns-1a2b3", phase="Failed", reason="Evicted"),
         owned_pod("ci/build-pod", "TaskRun", "build", conditions=NOT_READY),
+        owned_pod("ci/test-pod", "TaskRun", "test", **STEP_FAILED),
         thing("apps/v1", "Deployment", "kube-system/idle", {"replicas": 0}),
     ],
 )
@@ -121,6 +129,25 @@ def test_the_public_site_only_counts_a_private_workload(place, image, hidden):
         assert "1 unnamed workload" in text
         assert place.partition("/")[2] not in text.lower()
     assert measure_all(facts)["applications.degraded"].value == 1
+
+
+@pytest.mark.parametrize(
+    "objects",
+    [
+        [deployment("media/qbittorrent", ready=0) | {"apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout"}],
+        [
+            thing("batch/v1", "Job", "media/qbittorrent", status={"active": 1}),
+            owned_pod("media/qbittorrent-x7", "Job", "qbittorrent", **CRASHING),
+        ],
+        [owned_pod("media/qbittorrent-x7", "ReplicationController", "qbittorrent", **CRASHING)],
+    ],
+)
+def test_a_discreet_program_is_hidden_whatever_runs_it(objects):
+    facts = public(cluster(*objects), software="publish", names=Choice(others="publish"))
+    text = read_page(facts, "applications", PageOptions())
+
+    assert "1 unnamed workload" in text
+    assert "qbittorrent" not in text.lower()
 
 
 def test_a_crashing_dns_counts_in_the_forecast_and_keeps_its_advice():

@@ -99,4 +99,6 @@ def _judge_without_workload(pod: Pod, facts: FactSet) -> PartHealth | None:
     is_static = pod.owner is not None and pod.owner.kind == "Node"
     # Other owners, such as a CI pipeline, run pods that needn't get ready.
     has_failed = part.state in POD_FAILURES.values() or (is_static and part.state == "unavailable")
-    return part if has_failed else None
+    # A pipeline's step that failed isn't restarted, although a sidecar may keep its pod running.
+    has_ended = pod.reason in ("Error", "OOMKilled") and not pod.restarts and not is_static
+    return part if has_failed and not has_ended else None
