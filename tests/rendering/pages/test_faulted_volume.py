@@ -1,8 +1,10 @@
 """A Longhorn volume without a usable replica is a failure."""
 
+import msgspec
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.model.applications import applications
 from tests.model.backup_lives import Life
 from tests.privacy import public
@@ -20,3 +22,13 @@ def test_a_faulted_volume_fails_its_application_even_while_the_pod_is_ready(robu
     assert ("orders-1 is lost, or has no usable replica" in read_text(pages["applications/shop"])) == has_failed
     assert ("shop/orders-1 Lost, or no usable replica" in read_text(pages["architecture"])) == has_failed
     assert ("A volume lacks replicas" in read_text(pages["applications/shop"])) == (robustness == "degraded")
+
+
+def test_a_faulted_volume_in_an_older_snapshot_fails_its_application():
+    document = msgspec.json.decode(encode_snapshot(read_objects(Life("Longhorn", ["good"]).list_objects())))
+    (volume,) = document["longhorn_volumes"]["value"]
+    del volume["is_faulted"]
+    volume["robustness"] = "faulted"
+    facts = decode_snapshot(msgspec.json.encode(document | {"schema": 11}))
+    for edition in (facts, public(facts)):
+        assert [each.health for each in applications(edition)] == ["Degraded"]

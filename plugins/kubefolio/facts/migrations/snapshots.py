@@ -42,8 +42,6 @@ def migrate_snapshot(document: Document) -> None:
     for field in WORKLOAD_FIELDS:
         for workload in _list_facts(document, field):
             _add_pod_security(workload)
-    for volume in _list_facts(document, "longhorn_volumes"):
-        volume.setdefault("is_faulted", volume.get("robustness") == "faulted")
     add_networks(_list_facts(document, "declared_applications"))
     if document.get("edition") == "public":
         add_ways(partial(_list_facts, document))
