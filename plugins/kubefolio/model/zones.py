@@ -39,8 +39,8 @@ def state_exposure(facts: FactSet, stated: StatedExposure | None) -> FactSet:
         return facts
     if facts.edition == "private":
         return structs.replace(facts, exposure=stated)
-    if facts.is_exposure_complete is None and _may_have_been_saved_with(facts, stated):
-        return structs.replace(facts, is_exposure_complete=stated.is_complete)
+    if facts.is_exposure_complete is None and stated.is_complete and _may_have_been_saved_with(facts, stated):
+        return structs.replace(facts, is_exposure_complete=True)
     return facts
 
 

@@ -8,9 +8,11 @@ from click.testing import CliRunner
 from kubefolio import api
 from kubefolio.cli import main
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.reference import Reach
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
 from kubefolio.model.exposure import NO_ANSWER
 from kubefolio.model.reach.statements import NOT_LISTED
+from kubefolio.model.reference import list_tables
 from kubefolio.model.zones import state_exposure
 from tests.model.manifests import deployment, service
 from tests.model.reach import (
@@ -47,9 +49,15 @@ def count_public(facts):
     return api.measure_all(facts)["applications.internet"].value
 
 
-def as_older_snapshot(facts):
+def list_zones_of_hosts(facts):
+    hosts = next(table for table in list_tables(facts) if table.key == "hosts")
+    lines = (line for row in hosts.rows for cell in row.cells for line in cell)
+    return [value.zone for line in lines for value in line.values if isinstance(value, Reach)]
+
+
+def as_older_snapshot(facts, **decisions):
     """Return public facts as a release saved them that didn't record whether the owner had answered."""
-    document = msgspec.json.decode(encode_snapshot(public(facts, names=OPEN)))
+    document = msgspec.json.decode(encode_snapshot(public(facts, names=OPEN, **decisions)))
     del document["is_exposure_complete"]
     return decode_snapshot(msgspec.json.encode(document | {"schema": 11}))
 
@@ -90,11 +98,27 @@ def test_only_the_owner_can_say_that_the_internet_reaches_nothing(objects, make_
 
 @pytest.mark.parametrize(
     ("stated", "zone"),
-    [(None, "unknown"), (StatedExposure(internet=()), "network"), (StatedExposure(internet=(HOST,)), "unknown")],
-    ids=["no answer", "nothing is public", "an answer that came later"],
+    [
+        (None, "unknown"),
+        (StatedExposure(internet=()), "network"),
+        (StatedExposure(internet=(HOST,)), "unknown"),
+        (StatedExposure(network=("class/other",)), "unknown"),
+    ],
+    ids=["no answer", "nothing is public", "an answer that came later", "an answer about something else"],
 )
-def test_an_older_public_snapshot_needs_an_answer_that_fits_it(stated, zone):
-    assert shop(state_exposure(as_older_snapshot(cluster(AT_HOME, internet=[])), stated)).zone == zone
+@pytest.mark.parametrize("decisions", [{}, {"reference": "publish"}], ids=["without lists", "with lists"])
+def test_an_older_public_snapshot_needs_an_answer_that_fits_it(stated, zone, decisions):
+    facts = state_exposure(as_older_snapshot(cluster(AT_HOME, internet=[]), **decisions), stated)
+    assert shop(facts).zone == zone
+    assert list_zones_of_hosts(facts) == [zone]
+
+
+@pytest.mark.parametrize(
+    "facts", [cluster(AT_HOME, network=[HOST]), cluster(ingress("tailscale", ""))], ids=["stated", "tailnet"]
+)
+def test_an_older_list_of_hosts_keeps_what_needs_no_answer(facts):
+    older = as_older_snapshot(facts, reference="publish")
+    assert list_zones_of_hosts(older) == [shop(older).zone] == ["network"]
 
 
 @pytest.mark.usefixtures("own_cache")

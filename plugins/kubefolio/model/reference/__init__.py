@@ -26,7 +26,7 @@ from kubefolio.model.reference import certificates, hosts, images, schedules, se
 from kubefolio.model.reference.definition import Listing
 from kubefolio.model.reference.named_kinds import define_listings
 from kubefolio.model.reference.scope import Scope, count_unrendered, lacks_details, list_scopes
-from kubefolio.model.zones import has_only_git
+from kubefolio.model.zones import has_only_git, is_answered
 
 LISTINGS: Mapping[str, Listing[Any]] = {
     module.LISTING.key: module.LISTING
@@ -46,9 +46,13 @@ def index_listings(facts: FactSet) -> Mapping[str, Listing[Any]]:
 def list_tables(facts: FactSet) -> tuple[Table, ...]:
     """Return each list with its rows: as public facts have recorded it, or else from the objects."""
     if facts.reference:
-        return tuple(table for table in facts.reference if table.key in LISTINGS)
-    scopes = list_scopes(facts)
-    return tuple(_build_table(listing, facts, scopes) for listing in index_listings(facts).values())
+        tables = [table for table in facts.reference if table.key in LISTINGS]
+    else:
+        scopes = list_scopes(facts)
+        tables = [_build_table(listing, facts, scopes) for listing in index_listings(facts).values()]
+    if is_answered(facts) is None:  # an older release took a private address for an answer
+        return tuple(hosts.doubt_private_rows(table) if table.key == hosts.LISTING.key else table for table in tables)
+    return tuple(tables)
 
 
 def _build_table(listing: Listing[Any], facts: FactSet, scopes: list[Scope]) -> Table:

@@ -6,6 +6,8 @@ from collections.abc import Collection, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from kubefolio.facts.base import Untrusted
 from kubefolio.facts.exposure import Backend, Way
 from kubefolio.facts.factset import FactSet
@@ -16,11 +18,14 @@ from kubefolio.facts.reference import (
     Code,
     Line,
     Reach,
+    Row,
+    Table,
     Term,
     Url,
 )
 from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.facts.routing import RoutedTo, RoutePath, RouteRule, ServedRule, TunnelRule
+from kubefolio.integrations import tailscale
 from kubefolio.integrations.listeners import IN_MESH
 from kubefolio.integrations.shared.entrances import list_rules
 from kubefolio.model.reach.ports import widest
@@ -43,6 +48,8 @@ _ENTRANCES = {
     "tunnel": mark("Tunnel"),
     "tailnet": "Tailscale",
 }
+_STATED = mark("as the owner states")
+_INFERRED = mark("inferred from the owner's list")
 
 
 class _Place(NamedTuple):
@@ -223,7 +230,7 @@ def _read_reach(entry: _Entry) -> Iterator[Line]:
     way = widest(each.way for each in entry.served)
     yield show(Reach(way.zone))
     if way.is_stated:
-        yield remark(mark("inferred from the owner's list") if way.is_inferred else mark("as the owner states"))
+        yield remark(_INFERRED if way.is_inferred else _STATED)
 
 
 def _read_gateways(entry: _Entry) -> Iterator[Line]:
@@ -240,6 +247,28 @@ def _read_gateways(entry: _Entry) -> Iterator[Line]:
             yield remark("", Reach(widest(ways).zone))
     if entry.kind != "Service":
         yield remark("", Term(entry.kind), entry.subject.name)
+
+
+def doubt_private_rows(table: Table) -> Table:
+    """Return the list with each host as unknown that only looks private: `may_be_forwarded`, for finished rows."""
+    return replace(table, rows=tuple(row if _needs_no_answer(row) else _doubt_row(row) for row in table.rows))
+
+
+def _needs_no_answer(row: Row) -> bool:
+    lines = [line for cell in row.cells for line in cell]
+    if any(line.form in (_STATED, _INFERRED) for line in lines):
+        return True
+    entrances = [line for line in lines if line.form in _ENTRANCES.values()]
+    of_class = say(_ENTRANCES["class"], tailscale.CLASS)
+    return bool(entrances) and all(line.form == _ENTRANCES["tailnet"] or line == of_class for line in entrances)
+
+
+def _doubt_row(row: Row) -> Row:
+    return replace(row, cells=tuple(tuple(map(_doubt_line, cell)) for cell in row.cells))
+
+
+def _doubt_line(line: Line) -> Line:
+    return replace(line, values=(Reach("unknown"),)) if line.values == (Reach("network"),) else line
 
 
 def _read_services(entry: _Entry) -> Iterator[Line]:
