@@ -1,14 +1,24 @@
 """K8up: backups of a namespace's volumes with restic."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 import msgspec
 
-from kubefolio.facts.backups import CopyMethod, DeclaredBackup, Destination, ResticRun, ResticSchedule, Store, Trait
+from kubefolio.facts.backups import (
+    CopyMethod,
+    DeclaredBackup,
+    Destination,
+    ResticRun,
+    ResticSchedule,
+    ResticSnapshot,
+    Store,
+    Trait,
+)
 from kubefolio.facts.base import Missing
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.values import Body, dotted, mappings, string
@@ -156,18 +166,38 @@ def _locate_repository(repository: str | None) -> Destination:
     return "outside" if backend in ("azure", "b2", "gs") else locate_address(address)
 
 
+class _Namespace(NamedTuple):
+    """What K8up has in a namespace, and the names of the claims there."""
+
+    schedules: list[ResticSchedule]
+    runs: list[ResticRun]
+    snapshots: list[ResticSnapshot]
+    claims: list[str]
+
+
+@once
+def _index_namespaces(facts: FactSet) -> Mapping[str, _Namespace]:
+    namespaces = defaultdict[str, _Namespace](lambda: _Namespace([], [], [], []))
+    for schedule in _list_backup_schedules(facts):
+        namespaces[schedule.namespace].schedules.append(schedule)
+    for run in seen(facts.k8up_backups):
+        namespaces[run.namespace].runs.append(run)
+    for snapshot in seen(facts.k8up_snapshots):
+        namespaces[snapshot.namespace].snapshots.append(snapshot)
+    for claim in seen(facts.volume_claims):
+        namespaces[claim.namespace].claims.append(claim.name)
+    return namespaces
+
+
 def list_backups(facts: FactSet) -> Iterator[BackupCopy | BackupDoubt]:
     """Yield each snapshot of a claim."""
     yield from _doubt_unlisted(facts)
-    by_namespace = defaultdict[str, list[ResticSchedule]](list)
-    for schedule in _list_backup_schedules(facts):
-        by_namespace[schedule.namespace].append(schedule)
     for snapshot in seen(facts.k8up_snapshots):
         if snapshot.completed_at is None:
             continue
         if not snapshot.claims:
             yield BackupDoubt(COMMAND, snapshot.namespace)
-        nearby = by_namespace[snapshot.namespace]
+        nearby = _index_namespaces(facts)[snapshot.namespace].schedules
         makers = _select_makers(nearby, snapshot.destination)
         crons = tuple(schedule.cron for schedule in makers)
         for name in snapshot.claims:
@@ -203,23 +233,21 @@ def _find_unsaved_claims(facts: FactSet, streak: Streak[ResticRun]) -> dict[str,
     A Backup doesn't name its claims, so they're those that its Schedule has saved before, or else all.
     """
     run = streak.last
-    nearby = [each for each in _list_backup_schedules(facts) if each.namespace == run.namespace]
+    own = _index_namespaces(facts)[run.namespace]
+    nearby = own.schedules
     schedule = next((each for each in nearby if each.name == run.schedule), None)
-    successes = (
-        each.ended_at for each in seen(facts.k8up_backups) if each.namespace == run.namespace and each.succeeded
-    )
+    successes = (each.ended_at for each in own.runs if each.succeeded)
     if schedule is None and any(time and time > streak.until for time in successes):  # nothing would repeat it
         return {}
     copies: list[tuple[datetime, str, str]] = []
-    for snapshot in seen(facts.k8up_snapshots):
-        if snapshot.namespace != run.namespace or snapshot.completed_at is None:
+    for snapshot in own.snapshots:
+        if snapshot.completed_at is None:
             continue
         makers = _select_makers(nearby, snapshot.destination)
         if schedule is None or schedule in makers:
             copies += [(snapshot.completed_at, claim, _name_makers(makers, nearby)) for claim in snapshot.claims]
     if not copies:
-        claims = (claim for claim in seen(facts.volume_claims) if claim.namespace == run.namespace)
-        return {claim.name: f"K8up {run.schedule}" for claim in claims}
+        return dict.fromkeys(own.claims, f"K8up {run.schedule}")
     newest = {claim: (time, by) for time, claim, by in sorted(copies)}
     return {claim: by for claim, (time, by) in newest.items() if time < streak.until}
 

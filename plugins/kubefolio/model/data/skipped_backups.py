@@ -1,5 +1,6 @@
 """The runs that Velero's Schedules should have started. One that never began leaves no Backup."""
 
+from collections import defaultdict
 from datetime import datetime, timedelta
 
 from kubefolio.facts.factset import FactSet
@@ -31,12 +32,12 @@ def find_longest_pause(facts: FactSet) -> timedelta | None:
 
 def count_skipped_backups(facts: FactSet, since: datetime, now: datetime) -> int:
     """Return how many runs are missing at least, from each Schedule's first listed one until now."""
+    by_schedule = defaultdict[tuple[str, object], list[Backup]](list)
+    for backup in seen(facts.backups):
+        by_schedule[backup.namespace, backup.schedule].append(backup)
     skipped = 0
     for schedule, wait in _list_waits(facts).items():
-        own = [
-            run for run in seen(facts.backups) if (run.namespace, run.schedule) == (schedule.namespace, schedule.name)
-        ]
-        starts = _list_starts(own, since, now)
+        starts = _list_starts(by_schedule[schedule.namespace, schedule.name], since, now)
         first = min(starts, default=schedule.last_backup_at)
         if wait and first:
             due = (now - max(first, since) - _DELAY) // wait + 1
