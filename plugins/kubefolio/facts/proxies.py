@@ -54,6 +54,11 @@ class Traefik(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):
     rule_syntax: Private[Untrusted] = Untrusted("")
     """`v2` or `v3`; empty if it isn't known."""
 
+    @property
+    def is_standalone(self) -> bool:
+        """Return whether it's known to take no routes from the cluster's objects."""
+        return bool(self.providers) and not any(provider.name.startswith("kubernetes") for provider in self.providers)
+
 
 class Cloudflared(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):
     """Where cloudflared tells its rules, and what it told."""

@@ -18,6 +18,7 @@ from tests.privacy import public
 
 OAUTH2_PROXY = "quay.io/oauth2-proxy/oauth2-proxy:v7.12.0"
 OUTPOST = "ghcr.io/goauthentik/proxy:2026.2"
+AUTHENTIK = "ghcr.io/goauthentik/server:2026.2"
 NGINX = "registry.k8s.io/ingress-nginx/controller:v1.14.0"
 BLOG = deployment("blog/blog"), service("blog/blog")
 TO_SHOP = "--upstream=http://shop.shop.svc:80"
@@ -29,9 +30,14 @@ def program(place, image, *arguments, **container):
     return workload
 
 
-def proxy(image, *arguments, name="door", host=HOST, address=PUBLIC, **container):
-    entrance = ingress(address=address, place="auth/door", hosts={host: name})
+def at_root(place, host, name, address=PUBLIC):
+    entrance = ingress(address=address, place=place, hosts={host: name})
     entrance["spec"]["rules"][0]["http"]["paths"][0] |= {"path": "/", "pathType": "Prefix"}
+    return entrance
+
+
+def proxy(image, *arguments, name="door", host=HOST, address=PUBLIC, **container):
+    entrance = at_root("auth/door", host, name, address)
     return program(f"auth/{name}", image, *arguments, **container), service(f"auth/{name}"), entrance
 
 
@@ -70,6 +76,7 @@ NAMED = {
 UNREAD = {
     "an outpost": proxy(OUTPOST, name="ak-outpost-door", host="buy.example.com"),
     "Traefik's file provider": running("--providers.file.directory=/dynamic"),
+    "a Traefik with no other provider": proxy("traefik:v3.5", "--providers.file.directory=/dynamic"),
     "Traefik's configuration in a file": running("--configfile=/config/traefik.yaml"),
     "a TCP port of the chart": nginx(**{"2222-tcp": 2222}),
     "a port that was added by hand": nginx(ssh=22),
@@ -79,7 +86,12 @@ UNREAD = {
 }
 UNUSED = {
     "a login page": proxy(OAUTH2_PROXY, "--upstream=static://202", host="auth.example.com"),
-    "authentik's own host": proxy("ghcr.io/goauthentik/server:2026.2", name="authentik-server", host="ak.example.com"),
+    "authentik's own host": proxy(AUTHENTIK, name="authentik-server", host="ak.example.com"),
+    "authentik's own host under two domains": (
+        *proxy(AUTHENTIK, name="authentik-server", host="ak.example.com"),
+        at_root("auth/lan", "ak.home.arpa", "authentik-server"),
+    ),
+    "a web server": proxy("nginx:1.29"),
     "an identity provider": proxy(
         OAUTH2_PROXY, "--upstream=http://blog.blog.svc", "--oidc-issuer-url=http://shop.shop.svc/realms/home"
     ),

@@ -22,7 +22,7 @@ _UNREAD = Traefik()
 
 
 def read_traefik(container: Program) -> Traefik | None:
-    """Return the configuration of a container; None if it isn't a Traefik that reads the cluster."""
+    """Return the configuration of a container; None if it isn't a Traefik with a provider."""
     has_provider = b"--providers.kubernetes" in bytes(container.args)
     if not has_provider and not is_image_of(container.image, "traefik"):
         return None
@@ -32,10 +32,11 @@ def read_traefik(container: Program) -> Traefik | None:
         return _UNREAD
     sections = _group(flags, "providers")
     providers = [_read_provider(name, own) for name, own in sections.items() if own.get("") != "false"]
-    if options and not providers:  # they must be in a file
-        return _UNREAD
-    if not any(provider.name.startswith("kubernetes") for provider in providers):
-        return None
+    if not providers:
+        return _UNREAD if options else None  # with other options, they must be in a file
+    only_providers = Traefik(providers=tuple(providers))
+    if only_providers.is_standalone:
+        return only_providers
     entry_points = [_read_entry_point(name, own, container) for name, own in _group(flags, "entrypoints").items()]
     version = _read_version(container.image)
     if None in entry_points or (version and version < _OLDEST):

@@ -148,6 +148,11 @@ def find_ports(service: Service, point: EntryPoint) -> set[int]:
 
 @once
 def _list_all(facts: FactSet) -> list[Instance]:
+    return [instance for instance in _list_with_standalone(facts) if not instance.settings.is_standalone]
+
+
+@once
+def _list_with_standalone(facts: FactSet) -> list[Instance]:
     workloads = seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS))
     return [Instance(facts, workload, workload.proxy) for workload in workloads if isinstance(workload.proxy, Traefik)]
 
@@ -170,9 +175,10 @@ def list_nginx_stand_ins(facts: FactSet, class_name: str) -> list[Entrance]:
 
 def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
     """Yield the Services of the Traefiks that have, or may have, routes outside the cluster's objects."""
-    for instance in _list_all(facts):
-        has_unread_routes = not instance.settings.entry_points or not _UNREAD_PROVIDERS.isdisjoint(instance.providers)
-        if instance.workload.desired and has_unread_routes:
+    for instance in _list_with_standalone(facts):
+        has_unread_routes = not instance.providers or not _UNREAD_PROVIDERS.isdisjoint(instance.providers)
+        guards_own_pod = instance.settings.is_standalone and len(instance.workload.containers) > 1
+        if instance.workload.desired and has_unread_routes and not guards_own_pod:
             yield from (Upstream(Backend(service.namespace, service.name)) for service in instance.services)
 
 

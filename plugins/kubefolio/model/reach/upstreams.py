@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Way, Zone
-from kubefolio.facts.factset import FactSet
+from kubefolio.facts.factset import FactSet, once
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.integrations.other_proxies import list_sign_in_services
 from kubefolio.integrations.shared.backends import index_services
@@ -36,10 +36,11 @@ def list_upstreams(facts: FactSet, root_ways: Sequence[Way], *, has_forward_auth
         if proxy in explained:
             continue
         shows_login_page = _AUTHENTIK_SERVER.search(proxy.service) or (has_forward_auth and "oauth2" in proxy.service)
-        for host in sorted(hosts):
-            namesakes = _list_namesakes(facts, host)
+        labels = {host.partition(".")[0] for host in hosts}  # one page may be under several domains
+        for label in sorted(labels):
+            namesakes = _index_namesakes(facts).get(label, ())
             upstreams += (Upstream(proxy, service) for service in namesakes)
-            if not namesakes and not (shows_login_page and len(hosts) == 1):
+            if not namesakes and not (shows_login_page and len(labels) == 1):
                 upstreams.append(Upstream(proxy))
     return upstreams
 
@@ -58,10 +59,15 @@ def _index_guarded_hosts(facts: FactSet, root_ways: Sequence[Way]) -> Mapping[Ba
     return guarded
 
 
-def _list_namesakes(facts: FactSet, host: str) -> list[Backend]:
-    label = host.partition(".")[0]
-    named = (service for service in index_services(facts) if label in (service.service, service.namespace))
-    return [service for service in named if service not in list_sign_in_services(facts)]
+@once
+def _index_namesakes(facts: FactSet) -> Mapping[str, list[Backend]]:
+    """Return the Services by their names and by their namespaces, except sign-in proxies."""
+    namesakes = defaultdict[str, list[Backend]](list)
+    for service in index_services(facts):
+        if service not in list_sign_in_services(facts):
+            for name in dict.fromkeys((service.service, service.namespace)):
+                namesakes[name].append(service)
+    return namesakes
 
 
 class ProxiedWays:
