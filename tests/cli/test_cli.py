@@ -267,6 +267,25 @@ def test_diff_of_two_days_reads_the_history(folder: Path) -> None:
     assert not list(folder.iterdir())
 
 
+@pytest.mark.parametrize(
+    ("before", "after", "change"),
+    [
+        ("network", "unknown", ""),
+        ("unknown", "network", ""),
+        ("unknown", "internet", "Not known → The internet"),
+        ("internet", "unknown", "The internet → Not known"),
+        ("inside", "network", "Inside only → Private network"),
+    ],
+)
+def test_between_two_days_a_doubt_is_only_a_change_beside_the_internet(
+    folder: Path, before: str, after: str, change: str
+) -> None:
+    days = {"2026-08-16": before, "2026-08-17": after}
+    lines = [{"at": f"{day}T12:00:00Z", "applications": {"jellyfin": f"Healthy {zone}"}} for day, zone in days.items()]
+    (folder / "history.jsonl").write_text("".join(f"{json.dumps(line)}\n" for line in lines))
+    assert (change or "No changes").lower() in run("diff", *days).output.lower()
+
+
 @pytest.mark.slow
 def test_diff_of_two_clusters_is_refused(folder: Path) -> None:
     facts = read_example()
