@@ -30,7 +30,9 @@ def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
         issuers = {(used.namespace, used.name) for used in workload.connections if used.rule == "issuer"}
         for used in workload.connections:
             service = Backend(used.namespace, used.name)
-            is_helper = used.store or (used.namespace, used.name) in issuers or _keeps_sessions(facts, service)
+            is_own_server = list_sign_in_services(facts) >= {proxy, service}  # as an outpost names authentik
+            is_issuer = is_own_server or (used.namespace, used.name) in issuers
+            is_helper = used.store or is_issuer or _keeps_sessions(facts, service)
             if used.rule == "address" and service != proxy and not is_helper:
                 yield Upstream(proxy, service)
 

@@ -64,6 +64,13 @@ NAMED = {
     "a variable": proxy(OAUTH2_PROXY, env=[{"name": "OAUTH2_PROXY_UPSTREAMS", "value": "http://shop.shop/"}]),
     "a file, and the host's name": proxy(OAUTH2_PROXY, "--config=/etc/oauth2_proxy/oauth2_proxy.cfg"),
     "an outpost, and the host's name": proxy(OUTPOST, name="ak-outpost-door"),
+    "an outpost that names its own server": (
+        *proxy(
+            OUTPOST, name="ak-outpost-door", env=[{"name": "AUTHENTIK_HOST", "value": "http://authentik-server.auth"}]
+        ),
+        program("auth/authentik-server", AUTHENTIK),
+        service("auth/authentik-server"),
+    ),
     "Caddy": proxy("caddy:2", "reverse-proxy", "--to", "shop.shop.svc:8080"),
     "two proxies": (
         *proxy("ghcr.io/techarohq/anubis:v1", env=[{"name": "TARGET", "value": "http://inner.auth.svc"}]),
