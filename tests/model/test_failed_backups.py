@@ -9,12 +9,13 @@ from benchmarks.facts import NOW, read_objects
 from kubefolio.cli.advice.backups import examine_backups
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.base import NOT_RECORDED, Missing
+from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import measure_all
 from kubefolio.model.data.backups import find_backups
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.model.backup_lives import Life, find_night
-from tests.model.backup_objects import KOPIUR, volume
+from tests.model.backup_objects import KOPIUR, LATER, released, volume
 from tests.model.manifests import thing
 from tests.privacy import public
 
@@ -168,3 +169,9 @@ def test_a_success_of_kopiur_hides_no_failure_for_another_repository(failed, fai
 def test_kopiur_only_saves_the_first_source_or_what_selectors_find(first, verdicts):
     facts = read_objects(kopiur_policy(first, {"pvc": {"name": "b"}}))
     assert [getattr(find_backups(facts).judge(claim), "value", None) for claim in facts.volume_claims.known] == verdicts
+
+
+def test_a_released_volume_does_not_name_the_application_that_is_gone():
+    (left_over,) = released(LATER)
+    left_over["spec"]["claimRef"]["namespace"] = "qbittorrent"
+    assert b"qbittorrent" not in encode_snapshot(public(read_objects([*volume(), left_over])))

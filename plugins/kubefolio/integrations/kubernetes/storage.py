@@ -67,10 +67,6 @@ def _is_excluded(labels: dict[str, str] | None) -> bool:
     return (labels or {}).get(EXCLUDE_LABEL) == "true"
 
 
-def _read_released_from(phase: str | None, namespace: str | None) -> str:
-    return (namespace or "") if phase == "Released" else ""
-
-
 def _read_released_at(phase: str | None, changed_at: str | None) -> datetime | None:
     return parse_moment(changed_at) if phase == "Released" else None
 
@@ -114,7 +110,6 @@ KINDS = (
         server=convert(_name_server, "spec.nfs", ATTRIBUTES),
         location=convert(find_location, "spec.nfs", "spec.hostPath", "spec.csi.driver", ATTRIBUTES, "spec.local"),
         longhorn_volume=convert(_read_longhorn_handle, "metadata.name", "spec.csi.driver", "spec.csi.volumeHandle"),
-        released_from=convert(_read_released_from, "status.phase", "spec.claimRef.namespace"),
         released_at=convert(_read_released_at, "status.phase", "status.lastPhaseTransitionTime"),
         server_number=constant(value=0),
     ),
