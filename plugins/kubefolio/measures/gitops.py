@@ -21,7 +21,7 @@ from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, find_publ
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.status.other_workloads import list_other_failures
 from kubefolio.model.verdict import NotKnown, Verdict
-from kubefolio.support.language import tr, trn
+from kubefolio.support.language import tr, tr_known, trn
 
 RULE = (
     "Deployments, StatefulSets, DaemonSets, Rollouts, CronJobs and Jobs, without those that an operator or another "
@@ -96,13 +96,16 @@ def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:
     note_origins(replace(facts.pods.origin, partial=Partial(reasons[0])))
 
 
-def _count_on_internet(facts: FactSet) -> Value:
+def _count_on_internet(facts: FactSet) -> Value | Windowed:
     every = (*applications(facts), *list_exposed_apart(facts))
     counted = [application for application in every if not is_only_entrance(application.ways)]
-    for application in counted:
-        if reason := find_public_doubt(application.exposure, application.ways):
-            return reason
+    doubts = list(filter(None, (find_public_doubt(each.exposure, each.ways) for each in counted)))
     count = sum(application.zone == "internet" for application in counted)
+    if doubts and count:  # those that are known can already miss a target
+        note = tr("For some applications, it isn't known: {reason}.", reason=tr_known(doubts[0].missing))
+        return Windowed(count, None, note, Bounds(count, count + len(doubts)), tr("or more"))
+    if doubts:
+        return doubts[0]
     if not count and not can_rule_out_internet(facts, (application.exposure for application in every)):
         return NO_ANSWER
     return count
@@ -168,7 +171,7 @@ MEASURES = (
         "applications.internet",
         "Applications open to the internet",
         "Applications that are reachable from the internet, according to the cluster's objects or the owner. Gateways "
-        "don't count, but a folder with only a route out of the cluster does. It isn't measured while the "
+        "don't count, but a folder with only a route out of the cluster does. It's a lower bound while the "
         "internet may reach another application, and 0 needs the owner's word.",
         _count_on_internet,
         adds_up=True,
