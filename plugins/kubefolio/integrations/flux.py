@@ -256,9 +256,7 @@ def _read_url(url: str | None) -> Text:
     return strip_credentials(url or "")
 
 
-def _read_fault(conditions: Conditions | None, repository_type: str | None, suspended: bool | None) -> str:  # noqa: FBT001
-    if repository_type == "oci":  # such a HelmRepository is only an address, which Flux doesn't reconcile
-        return ""
+def _read_fault(conditions: Conditions | None, suspended: bool | None) -> str:  # noqa: FBT001  # values of paths
     if suspended:
         return "suspended"
     is_unready = find_condition(conditions, "Ready").status == "False"
@@ -266,13 +264,21 @@ def _read_fault(conditions: Conditions | None, repository_type: str | None, susp
     return "failing" if is_unready or has_failed else ""
 
 
+def _read_helm_fault(conditions: Conditions | None, suspended: bool | None, repository_type: str | None) -> str:  # noqa: FBT001
+    """Return a HelmRepository's fault. One of the type `oci` is only an address, which Flux doesn't reconcile."""
+    return "" if repository_type == "oci" else _read_fault(conditions, suspended)
+
+
 def _source_kind(kind: str) -> Kind:
+    fault = convert(_read_fault, "status.conditions", "spec.suspend")
+    if kind == "HelmRepository":
+        fault = convert(_read_helm_fault, "status.conditions", "spec.suspend", "spec.type")
     return Kind(
         _SOURCE_FIELDS[kind],
         f"{_SOURCES}/v1 {_SOURCES}/v1beta2 {kind}",
-        url=convert(_read_url, "spec.url"),
+        url=convert(_read_url, "spec.endpoint" if kind == "Bucket" else "spec.url"),
         secret="spec.secretRef.name",  # noqa: S106  # a path
-        fault=convert(_read_fault, "status.conditions", "spec.type", "spec.suspend"),
+        fault=fault,
     )
 
 
