@@ -161,6 +161,13 @@ def test_a_crashing_dns_counts_in_the_forecast_and_keeps_its_advice():
     assert "DNS stays down" in read_page(crashing, "dependencies")
 
 
+def test_workloads_without_pods_make_no_node_certainly_critical():
+    working = measure_all(cluster())["failure.critical_nodes"]
+    without_pods = measure_all(cluster(*synced("idle", [deployment("idle/idle", ready=0)])))["failure.critical_nodes"]
+
+    assert without_pods.value == working.value
+
+
 @pytest.mark.parametrize("state", ["False", "Unknown"])
 @pytest.mark.parametrize("more", [0, 4, 40])
 def test_a_dead_node_looks_dead_wherever_nodes_are_drawn(state, more):
@@ -172,7 +179,9 @@ def test_a_dead_node_looks_dead_wherever_nodes_are_drawn(state, more):
     assert pages["architecture/index.md"].count('class="node down"') == 1
     assert "kf-floor n1 is-down" in pages["applications/shop/index.md"]
     assert "The node three is already down" in read_page(facts, "dependencies")
-    assert f"on {3 + more} nodes, 1 not ready" in html.unescape(diagrams["stack.html"])
+    assert "Bring back three" in read_page(facts, "dependencies")
+    assert measure_all(facts)["pods.running"].value == 2
+    assert f"on {3 + more} nodes, 1 node not ready" in html.unescape(diagrams["stack.html"])
     for view in ("stack", "nodes"):
         assert diagrams[f"{view}.html"].count("is-node is-down") == 1
         assert diagrams[f"{view}.mmd"].count("Not ready") == 1

@@ -7,6 +7,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.measures.base import Bounds, Measure, Windowed
 from kubefolio.model.failure.losses import Loss, forecast_after_repairs, forecast_failures
 from kubefolio.model.failure.replicas import group_replicas
+from kubefolio.model.selection import index_pods
 from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.support.language import tr
 
@@ -33,11 +34,13 @@ def _count_critical(facts: FactSet, losses: Collection[Loss], failed: int) -> in
             certain += 1
         elif counts["unknown"] or loss.stops_control_plane is None:
             doubtful += 1
-    # No node's failure has a workload that's on none, so it stands for the node that it has lost.
+    # No simulated failure has a workload that's on no node. If no node takes its pod, it has lost the one that it needs.
     unplaced = forecast_failures(facts).already_down.workloads - group_replicas(facts).keys()
-    lost = max(failed, len(unplaced))
+    is_stranded = any(key in index_pods(facts) for key in unplaced)
+    lost = max(failed, int(is_stranded))
     total = len(losses) + failed
-    return _between(min(certain + lost, total), min(certain + lost + doubtful, total), has_outage=lost > 0)
+    possible = certain + doubtful + max(lost, len(unplaced))
+    return _between(min(certain + lost, total), min(possible, total), has_outage=lost > 0)
 
 
 def _count_critical_nodes(facts: FactSet) -> int | Windowed:

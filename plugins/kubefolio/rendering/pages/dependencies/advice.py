@@ -19,9 +19,10 @@ from kubefolio.model.failure.replicas import group_replicas
 from kubefolio.model.makers import judge_maker
 from kubefolio.model.ownership import Key, key_of
 from kubefolio.model.platform import platform
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.pages.failure_words import EXPLANATIONS
-from kubefolio.rendering.pages.parts import format_more, format_size, join_known
+from kubefolio.rendering.pages.parts import format_more, format_size, join_known, name_first
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark, tr, trn
 
@@ -106,9 +107,12 @@ def describe_advice(facts: FactSet) -> AdviceList | None:
         position = kinds.index("room")
         rows[position:position] = _list_cordons(facts, advice.steps[:position])
     rows += _list_holdouts(advice, subjects)
+    if down := sorted(list_nodes_down(facts)):
+        change = tr("Bring back {nodes}", nodes=name_first(down, _MAX_NAMES))
+        rows.insert(0, AdviceRow(change, tr("The other changes don't count on a node that's down.")))
     sentences = [_describe_outcome(advice)] if advice.steps else []
     if advice.steps and forecast_failures(facts).has_outage:
-        sentences.append(tr("These numbers assume that what's already down has been repaired."))
+        sentences.append(tr("These numbers leave out the workloads that fail now."))
     return AdviceList(rows, " ".join(sentences))
 
 
