@@ -39,7 +39,7 @@ BREAKAGES = [
 ]
 """stack.json has no certificate."""
 MORE_IS_BETTER = re.compile(
-    r"applications\.(healthy|synced)|nodes\.ready|workloads\.available|etcd\.failures_tolerated|gitops\.share"
+    r"applications\.(healthy|synced)|nodes\.ready|pods\.running|workloads\.available|etcd\.failures_tolerated|gitops\.share"
     r"|storage\.(bound|backed_up|off_cluster)|standard\.(share|passing)|backups\.success.*"
 )
 LESS_IS_BETTER = re.compile(r"applications\.(degraded|internet)|failure\..*|gitops\.unmanaged")

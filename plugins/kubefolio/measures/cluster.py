@@ -16,6 +16,7 @@ from kubefolio.model.applications import Application
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.system_namespaces import name_of_system_namespace
 from kubefolio.model.usage.nodes import add_up_sizes
 from kubefolio.support.arithmetic import exact_sum
@@ -263,13 +264,20 @@ def _total(id_: str, title: str, field: str, definition: str = "") -> Measure:
 
 
 def _pods(phase: str) -> Measure:
+    is_running = phase == "Running"
+
+    def count(facts: FactSet, pods: Iterable[Pod]) -> int:
+        # A pod on a dead node keeps its phase beside its replacement, so an outage would raise the count.
+        down = list_nodes_down(facts) if is_running else frozenset()
+        return sum(pod.phase == phase and pod.node not in down for pod in pods)
+
     return Measure(
         f"pods.{phase.lower()}",
         f"Pods {phase.lower()}",
-        f"Pods whose phase is {phase}.",
-        lambda facts: sum(pod.phase == phase for pod in facts.pods.known),
+        "Pods whose phase is Running, unless their node is down." if is_running else f"Pods whose phase is {phase}.",
+        lambda facts: count(facts, facts.pods.known),
         adds_up=True,
-        per_application=lambda facts, application: sum(pod.phase == phase for pod in _list_pods(facts, application)),
+        per_application=lambda facts, application: count(facts, _list_pods(facts, application)),
     )
 
 

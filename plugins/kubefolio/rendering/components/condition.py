@@ -154,7 +154,7 @@ def _explain(health: Health, names: Collection[str], now: datetime | None) -> st
         pods = tr(
             "{name}: {count} of {whole} pods ready", name=part.subject.name, count=part.serving, whole=part.desired
         )
-        return f"{node}; {pods}" if part.desired else node
+        return f"{node}; {pods}" if part.serving < part.desired else node
     if pod and pod.restarts and pod.started_at and part.state in POD_FAILURES.values():
         since = format_day(pod.started_at, now)
         return trn("{count} restart since {day}", "{count} restarts since {day}", pod.restarts, day=since)

@@ -64,8 +64,8 @@ def join_known(*phrases: str) -> str:
 
 
 def count_nodes(count: int, down: int) -> str:
-    """Return words like `3 nodes`, or `3 nodes, 1 not ready`."""
-    not_ready = trn("{count} not ready", "{count} not ready", down) if down else ""
+    """Return words like `3 nodes`, or `3 nodes, 1 node not ready`."""
+    not_ready = trn("{count} node not ready", "{count} nodes not ready", down) if down else ""
     return join_known(trn("{count} node", "{count} nodes", count), not_ready)
 
 
