@@ -15,13 +15,19 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.storage import VolumeClaim
+from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.measures.availability import Objective, list_outages
 from kubefolio.measures.base import Measure, format_value
+from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.data.backups import Backups, find_backups
+from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads
+from kubefolio.model.status.other_workloads import list_other_failures
+from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.verdict import Shown, Verdict
 from kubefolio.pipeline.steps import read_facts
 from kubefolio.privacy.aliases import is_hidden
+from kubefolio.rendering.components.condition import describe_condition, describe_health
 from kubefolio.rendering.pages.dependencies.advice import describe_advice
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.owner_file import read_duration
@@ -54,8 +60,12 @@ def _list_volumes(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], words:
             yield f"{words}: {_name(claim)}"
 
 
-def _name(subject: Namespaced) -> str:
+def _name(subject: Namespaced | Reference) -> str:
     return "(hidden)" if is_hidden(subject.namespace, subject.name) else f"{subject.namespace}/{subject.name}"
+
+
+def _name_application(application: Application) -> str:
+    return "(hidden)" if application.is_hidden else application.name
 
 
 def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator[str]:
@@ -67,6 +77,34 @@ def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator
             yield f"Outage: {after}{outage.start:%Y-%m-%d %H:%M} UTC, for {format_value(outage.minutes, 'minutes')}"
 
 
+def _list_failing(facts: FactSet) -> Iterator[str]:
+    """Yield the workloads outside of applications first, since an application may fail for lack of DNS."""
+    for health in list_other_failures(facts):
+        subject = health.cause.subject
+        state = describe_health(health, (), facts.observed_at)
+        yield f"{state.word}: {subject.kind} {_name(subject)}"
+    for application in list_with_apart(facts):
+        if application.health in ("Degraded", "Missing", "Progressing"):
+            state = describe_condition(application, facts.observed_at, has_git=False)
+            yield f"{state.word}: {_name_application(application)}"
+
+
+def _list_nodes_down(facts: FactSet) -> Iterator[str]:
+    return (f"Not ready: {name}" for name in sorted(list_nodes_down(facts)))
+
+
+def _list_on_internet(facts: FactSet) -> Iterator[str]:
+    for application in list_with_apart(facts):
+        if application.zone == "internet" and not is_only_entrance(application.ways):
+            yield f"Open to the internet: {_name_application(application)}"
+
+
+_WHAT_RUNS: dict[str, _ListObstacles] = {
+    "applications.healthy": _list_failing,
+    "applications.degraded": _list_failing,
+    "applications.internet": _list_on_internet,
+    "nodes.ready": _list_nodes_down,
+}
 _WEAK_POINTS: dict[str, _ListObstacles] = {
     "failure.critical_nodes": _list_changes,
     "failure.applications_down": _list_changes,
@@ -94,6 +132,9 @@ class Obstacles:
         for objective in self._site.measured.catalogue.objectives:
             if name.startswith((f"{objective.id}.availability.", f"{objective.id}.error_budget.")):
                 return _collect(partial(_list_outages, objective, measure.window), edition.clusters, cluster)
+        if name in _WHAT_RUNS and not measure.is_owners:
+            clusters = self._private_clusters if self._is_private else edition.clusters
+            return _collect(_WHAT_RUNS[name], clusters, cluster)
         if name not in _WEAK_POINTS:
             return []
         if self._is_private:
