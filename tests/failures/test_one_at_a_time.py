@@ -1,4 +1,4 @@
-"""Whatever fails, a page in the private site's menu names it, and no count, verdict or forecast improves."""
+"""Whatever fails, a page that the private home page links to names it, and no count, verdict or forecast improves."""
 
 import html
 import json
@@ -15,7 +15,7 @@ from examples.homelab.world.names import NOW
 from examples.homelab.world.objects import build_world
 from kubefolio.model.failure.losses import forecast_failures
 from kubefolio.rendering.components.notice import PageOptions
-from kubefolio.rendering.pages import MENU, SPECS
+from kubefolio.rendering.pages import SPECS
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
 from tests.comparisons import CASES
@@ -24,6 +24,7 @@ from tests.failures.breaking import find_object, list_failures, place_of
 pytestmark = pytest.mark.slow
 
 SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in (2, 3, 4))]
+LINKED = ("architecture/", "applications/", "delivery/", "checks/")
 TIMES = {"demo": NOW, "stack": datetime(2026, 10, 1, 12, tzinfo=UTC)}
 KINDS = {
     "workloads": ("Deployment", "StatefulSet", "DaemonSet", "Rollout", "Cluster", "Pod", "CronJob"),
@@ -54,7 +55,7 @@ class Reading(NamedTuple):
 
     page_data: PageData
     blocks: set[str]
-    """The rows, list items and paragraphs of the pages in the menu."""
+    """The rows, list items and paragraphs of the pages that the home page links to."""
 
 
 @cache
@@ -67,9 +68,9 @@ def load_text(cluster):
 def read_site(objects, now):
     page_data = PageData(read_objects(objects, now), PageOptions("private", now))
     blocks = set()
-    pages = [page for spec in SPECS if spec.address in MENU for page in spec.build_pages(page_data)]
+    pages = [page for spec in SPECS if spec.address in LINKED for page in spec.build_pages(page_data)]
     for page in pages:
-        if page.address in MENU:
+        if page.address in LINKED:
             text = html.unescape(render_page(page, page_data, ()).content).replace("<wbr>", "")
             blocks.update(re.split(r"<(?:tr|li|p|dt|h2)\b", text))
     return Reading(page_data, blocks)
