@@ -58,11 +58,15 @@ def test_the_tutorials_claims_fail_on_the_demo_which_has_each_fault():
 
 
 @pytest.mark.parametrize(
-    ("ages_in_days", "outcome"),
-    [(range(32), "holds"), (range(90, 122), "fails"), ({*range(32)} - {20}, "cannot-tell")],
+    ("ages_in_days", "expected"),
+    [
+        (range(32), ("holds", "holds")),
+        (range(90, 122), ("fails", "fails")),
+        ({*range(32)} - {20}, ("holds", "cannot-tell")),
+    ],
     ids=["nightly", "stopped", "one isn't listed"],
 )
-def test_only_the_second_claim_about_backups_looks_at_their_dates(ages_in_days, outcome):
+def test_the_second_claim_about_backups_also_looks_at_earlier_nights(ages_in_days, expected):
     objects = backup_objects.volume()
     for age in ages_in_days:
         (backup,) = backup_objects.k8up("https://s3.example.net")
@@ -70,4 +74,4 @@ def test_only_the_second_claim_about_backups_looks_at_their_dates(ages_in_days, 
         backup["spec"]["date"] = f"{NOW - timedelta(days=age, hours=9):%Y-%m-%dT%H:%M:%SZ}"
         objects.append(backup)
     outcomes = judge_copied_claims(read_objects(objects))
-    assert (outcomes["backups"], outcomes["daily"]) == ("holds", outcome)
+    assert (outcomes["backups"], outcomes["daily"]) == expected

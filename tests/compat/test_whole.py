@@ -51,6 +51,11 @@ CORRECTED = {
 FAILED_BACKUPS = dict.fromkeys(("storage.backed_up", "storage.off_cluster"), "it counted backups that had failed since")
 for _release in ("1.1.0", "1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.7.0", "1.8.0", "1.9.0"):
     CORRECTED[_release] = CORRECTED[_release] | FAILED_BACKUPS
+for _release in ("1.2.0", "1.3.0", "1.4.0", "1.5.0", "1.6.0", "1.9.0"):
+    CORRECTED[_release] = CORRECTED[_release] | {"failure.applications_down": "it left out what was already down"}
+UNSELECTED = dict.fromkeys(("scorecard.metrics", "scorecard.share"), "it counted monitors without any Prometheus")
+for _release in ("0.1.0", "1.0.0"):
+    CORRECTED[_release] = CORRECTED[_release] | UNSELECTED
 SIX_DECIMALS = ("0.1.0", "1.0.0")
 """Their numbers were rounded when they were recorded."""
 NOT_READ = {"projects.description", "history.applications.last.author"}

@@ -24,12 +24,11 @@ from examples.homelab.world.inventory import App, Cluster
 from examples.homelab.world.names import NOW, Obj, identity, number, parse_time
 from examples.homelab.world.series import Family, Series
 from examples.homelab.world.storage import parse_bytes
+from examples.homelab.world.traffic_series import NO_LINE
 
 _ROUTES = ("portfolio", "chat", "git", "auth", "demo")
 _UPGRADE = (clock_text("2026-11-08 03:10"), timedelta(minutes=30))
 """Rolling reboot of the nodes; with a single control plane, the API was down."""
-_NO_LINE = (clock_text("2026-10-31 19:20"), timedelta(minutes=55))
-"""Internet outage: only external probes failed."""
 _NO_POWER = (clock_text("2026-09-14 06:10"), timedelta(hours=2, minutes=15))
 """Power cut: everything was down, including Prometheus, so there's no data."""
 _NEW_VERSION = ("immich", clock_text("2026-11-20 08:20"))
@@ -119,7 +118,7 @@ def _up(grid: Grid, cluster: Cluster) -> Family:
 
 def _probes(grid: Grid) -> Iterator[Family]:
     labels = [{"job": "probe/monitoring/public-routes", "instance": f"https://{each}.example.net"} for each in _ROUTES]
-    success = outages(grid, (_UPGRADE, _NO_LINE))
+    success = outages(grid, (_UPGRADE, NO_LINE))
     yield Family("probe_success", "gauge", tuple(Series(each, success) for each in labels))
     slow = [[f"0.{value:03d}" for value in wave(grid, f"probe/{each['instance']}", 60, 320)] for each in labels]
     pairs = zip(labels, slow, strict=True)

@@ -29,6 +29,8 @@ _SERVICES = {
 """By gateway and Service: requests on a usual day, and their mean time in milliseconds."""
 _UPGRADE = (clock_text("2026-11-08 03:10"), timedelta(minutes=30))
 """While the nodes rebooted, the applications had no ready pod."""
+NO_LINE = (clock_text("2026-10-31 19:20"), timedelta(minutes=55))
+"""Internet outage: the external probes failed, and no visitor arrived."""
 _MEAN_LOAD = 345
 """The mean of the daily curve over a week, in thousandths."""
 
@@ -36,6 +38,7 @@ _MEAN_LOAD = 345
 def traffic_families(grid: Grid, world: Sequence[Obj]) -> Iterator[Family]:
     """Yield the metrics of the gateways. One pod of each stands for both."""
     ready = outages(grid, (_UPGRADE,))
+    online = outages(grid, (NO_LINE,))
     uptimes = []
     requests = []
     durations = []
@@ -48,6 +51,8 @@ def traffic_families(grid: Grid, world: Sequence[Obj]) -> Iterator[Family]:
             labels = target | {"reporter": "source", "source_workload": workload}
             labels["destination_service"] = f"{service}.svc.cluster.local"
             sent = _list_requests(grid, service, daily)
+            if gateway == "external":
+                sent = [count * is_online for count, is_online in zip(sent, online, strict=True)]
             answered = list(accumulate(count * is_ready for count, is_ready in zip(sent, ready, strict=True)))
             failed = [total - good or None for total, good in zip(accumulate(sent), answered, strict=True)]
             requests.append(Series(labels | {"response_code": "200"}, answered))
