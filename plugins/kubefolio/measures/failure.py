@@ -34,7 +34,7 @@ def _count_critical(facts: FactSet, losses: Collection[Loss], failed: int) -> in
             certain += 1
         elif counts["unknown"] or loss.stops_control_plane is None:
             doubtful += 1
-    # No simulated failure has a workload that's on no node. If no node takes its pod, it has lost the one that it needs.
+    # A workload that's on no node is in no simulated failure. If none takes its pod, it has lost a critical one.
     unplaced = forecast_failures(facts).already_down.workloads - group_replicas(facts).keys()
     is_stranded = any(key in index_pods(facts) for key in unplaced)
     lost = max(failed, int(is_stranded))
