@@ -273,6 +273,42 @@ def test_an_application_that_is_only_named_after_a_discreet_program_is_hidden():
     assert redactor(facts).names.hides("sonarr-external")
 
 
+def leftover(kind, name, namespace="", api="v1", **rest):
+    return {"apiVersion": api, "kind": kind, "metadata": {"name": name, "namespace": namespace}, **rest}
+
+
+def volume_of(namespace):
+    status = {"kubernetesStatus": {"namespace": namespace, "pvcName": "config"}}
+    return leftover("Volume", "pvc-1", "longhorn-system", "longhorn.io/v1beta2", spec={}, status=status)
+
+
+@pytest.mark.parametrize("names", [Choice(), Choice(others="publish")])
+@pytest.mark.parametrize(
+    ("word", "left"),
+    [
+        ("qbittorrent", leftover("Namespace", "qbittorrent")),
+        ("qbittorrent", volume_of("qbittorrent")),
+        ("sabnzbd", leftover("PersistentVolumeClaim", "config-sabnzbd-0", "media", spec={})),
+        ("sonarr", leftover("Service", "old-sonarr", "media", spec={})),
+        ("crossseed", leftover("Namespace", "crossseed")),
+    ],
+)
+def test_a_discreet_program_is_hidden_in_any_name_that_outlasts_it(word, left, names):
+    facts = read_objects([JELLYFIN, left])
+    assert word in repr(facts)
+    hiding = redactor(facts, names=names, objects="publish")
+    assert word not in repr(hiding.redact(facts))
+    assert not hiding.names.hides("media", "jellyfin")
+    assert len(hiding.names.list_undecided_programs()) == 1
+    assert word in repr(redactor(facts, names=Choice(publish=(word,)), objects="publish").redact(facts))
+
+
+@pytest.mark.parametrize("name", ["transmission", "flood-alerts", "vault-kms-server", "qui", "sonarrow"])
+def test_an_everyday_word_in_a_name_is_no_discreet_program(name):
+    facts = read_objects([leftover("Namespace", name), run(f"{name}/grafana", "grafana/grafana:12.0.0")])
+    assert not redactor(facts).names.hides_any
+
+
 def test_publishing_a_namesake_does_not_publish_the_program():
     facts = read_objects([run("media/tv", "linuxserver/sonarr:4.0.1"), run("web/sonarr-docs", "nginx:1.29")])
     assert redactor(facts, names=Choice(publish=("sonarr-docs",))).names.hides("tv")

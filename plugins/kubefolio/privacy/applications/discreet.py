@@ -5,7 +5,7 @@ it, under `names.publish`. Neither a pattern nor an answer for a whole kind does
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 
 from kubefolio.facts.factset import FactSet
@@ -19,13 +19,16 @@ from kubefolio.model.software import our_software
 from kubefolio.privacy.applications.belongings import list_applications, list_programs
 from kubefolio.privacy.decisions import Decisions
 from kubefolio.privacy.known import MIN_LENGTH, Found
-from kubefolio.privacy.names import WORD, Names, key_of, list_key_runs
+from kubefolio.privacy.names import WORD, Names, key_of, list_key_runs, ordinary
 from kubefolio.privacy.naming.entries import DiscreetProgram, NamespaceAndName
+
+_NAME_GROUPS = ("applications", "names", "workloads", "objects", "references", "labels", "hosts")
 
 
 def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions) -> tuple[DiscreetProgram, ...]:
-    """Return the discreet programs that these clusters run. The demo is invented, so it hides none."""
-    if any(facts.example for facts in shown) or not _may_have_any(found):
+    """Return the discreet programs that these clusters run or name. The demo is invented, so it hides none."""
+    words = set(WORD.findall(" ".join(_list_names(found)).lower()))
+    if any(facts.example for facts in shown) or not _may_have_any(words):
         return ()
     places = defaultdict[Software, set[NamespaceAndName]](set)
     running = defaultdict[Software, list[str]](list)
@@ -40,21 +43,25 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
     for (namespace, name), program in _list_outside_applications(shown):
         running[program].append(name)
         places[program].add((namespace, name))
+    spellings = defaultdict[Software, list[str]](list)
+    for key in sorted(_list_mentioned_keys(found, words)):  # a namespace or a volume may outlast its program
+        spellings[_index_keys()[key]].append(key)
     programs = []
-    for program, used_in in sorted(places.items(), key=lambda item: item[0].id):
+    for program in sorted({*places, *spellings}, key=lambda program: program.id):
+        used_in = places[program]
         # To publish a mere namesake isn't to publish the program that runs beside it.
         is_chosen = _is_published(program, decisions, running[program] or [name for _, name in used_in])
-        programs.append(DiscreetProgram(program.id, program.aliases, frozenset(used_in), is_chosen))
+        aliases = (*program.aliases, *spellings[program])
+        programs.append(DiscreetProgram(program.id, aliases, frozenset(used_in), is_chosen))
     return tuple(programs)
 
 
 def _list_outside_applications(shown: Collection[FactSet]) -> Iterator[tuple[NamespaceAndName, Software]]:
-    """Yield the discreet programs of workloads that no application has. Pages name those too, as when they fail."""
+    """Yield the discreet programs that workloads of no application run, since pages name those when they fail."""
     catalogue = our_software()
     for facts in shown:
         for place, images in _list_unlisted_images(facts):
             programs = set(map(catalogue.of_image, images))
-            programs.update(map(catalogue.of_certain_name, list_key_runs(place[1])))
             yield from ((place, program) for program in list_discreet() & programs)
 
 
@@ -103,21 +110,47 @@ def _is_published(program: Software, decisions: Decisions, applications: Collect
     return not listed.isdisjoint(map(plain, (program.id, program.name, *program.aliases, *applications)))
 
 
-def _may_have_any(found: Found) -> bool:
-    """Return False if no text has the words of such a program. That's far quicker than listing the applications."""
-    charts = (text for text, field in found["references"].items() if "chart" in field)
-    texts = (*found["applications"], *found["names"], *found["workloads"], *found["objects"], *found["images"], *charts)
-    words = set(WORD.findall(" ".join(texts).lower()))
+def _list_names(found: Found) -> list[str]:
+    """Return every name in the facts. An image's account isn't one, since `autobrr` also publishes other programs."""
+    images = (parse_image(image).name for image in found["images"])
+    return [*images, *(name for group in _NAME_GROUPS for name in found[group])]
+
+
+def _may_have_any(words: set[str]) -> bool:
+    """Return False if no name has the words of such a program. That's far quicker than listing the applications."""
     return any(map(words.issuperset, _list_spellings()))
 
 
 @cache
 def _list_spellings() -> list[list[str]]:
     """Return the words of each name that such a program or its image may have."""
-    return [key_of(name).split("-") for program in list_discreet() for name in _list_names(program)]
+    names = [parse_image(image).name for program in list_discreet() for image in program.images]
+    return [key_of(name).split("-") for name in (*names, *_index_keys())]
 
 
-def _list_names(program: Software) -> Iterator[str]:
-    for name in (program.id, program.name, *program.aliases):
-        yield from (name, plain(name))
-    yield from (parse_image(image).name for image in program.images)
+@cache
+def _index_keys() -> Mapping[str, Software]:
+    """Return the discreet programs by the key of each of their names, also without its dashes."""
+    return {
+        key: program
+        for program in list_discreet()
+        for name in (program.id, program.name, *program.aliases)
+        for key in (key_of(name), plain(name))
+    }
+
+
+def _is_telling(key: str) -> bool:
+    """Return whether a key can only mean its program. `flood` and `kms-server` need an application as evidence."""
+    words = key.split("-")
+    is_named_after_another = len(words) > 1 and not _index_keys().keys().isdisjoint(words)  # as `sonarr-exporter` is
+    has_rare_word = any(len(word) >= MIN_LENGTH and word not in ordinary() for word in words)
+    return has_rare_word and not is_named_after_another and our_software().of_certain_name(key) is not None
+
+
+def _list_mentioned_keys(found: Found, words: set[str]) -> Iterator[str]:
+    """Yield the telling key of each discreet program that's a part of any name. `words` are those of all names."""
+    of_nodes = {run for node in found["nodes"] for run in list_key_runs(node)}  # a computer may be called `hydra2`
+    keys = [key for key in _index_keys() if words.issuperset(key.split("-")) and key not in of_nodes]
+    for key in filter(_is_telling, keys):
+        if key in words or any(f"-{key}-" in f"-{key_of(name)}-" for name in _list_names(found)):
+            yield key

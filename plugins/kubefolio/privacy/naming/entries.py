@@ -27,7 +27,7 @@ class DiscreetProgram(NamedTuple):
     id: str
     aliases: tuple[str, ...]
     places: frozenset[NamespaceAndName]
-    """The applications that run it."""
+    """The applications that run it; none if only a name mentions it."""
     is_chosen: bool
 
 
