@@ -13,6 +13,8 @@ from kubefolio.integrations.shared.entrances import Upstream
 from kubefolio.integrations.shared.proxies import SIGN_IN_PROXY
 
 _SIGN_IN_IMAGES = ("oauth2-proxy/oauth2-proxy", "goauthentik/proxy")
+_SINGLE_PURPOSE_IMAGES = ("oauth2-proxy/oauth2-proxy", "techarohq/anubis")
+"""Apart from an identity provider and a store, their settings only name upstreams."""
 _IMAGES = (
     *_SIGN_IN_IMAGES,
     *("caddy", "haproxy", "nginx", "nginxinc/nginx-unprivileged", "envoyproxy/envoy"),
@@ -34,7 +36,7 @@ def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
             is_issuer = is_own_server or (used.namespace, used.name) in issuers
             is_helper = used.store or is_issuer or _keeps_sessions(facts, service)
             if used.rule == "address" and service != proxy and not is_helper:
-                yield Upstream(proxy, service)
+                yield Upstream(proxy, service, is_certain=_runs_only(workload, _SINGLE_PURPOSE_IMAGES))
 
 
 def _keeps_sessions(facts: FactSet, name: Backend) -> bool:

@@ -169,7 +169,7 @@ MEASURES = (
     ),
     Measure(
         "applications.internet",
-        "Applications open to the internet",
+        "Applications open to the internet, not counting gateways",
         "Applications that are reachable from the internet, according to the cluster's objects or the owner. Gateways "
         "don't count, but a folder with only a route out of the cluster does. It's a lower bound while the "
         "internet may reach another application, and 0 needs the owner's word.",

@@ -9,7 +9,7 @@ from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.reach.upstreams import BEHIND_PRIVATE_PROXY, BEHIND_PROXY, UNREAD_UPSTREAMS
 from kubefolio.model.zones import locate, state_exposure
-from tests.cli.ticking import tick
+from tests.cli.ticking import tick, type_lines
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, OPEN, PUBLIC, balancer, cluster, gateway, ingress, route, shop
 from tests.model.reach.test_controllers import running
@@ -30,9 +30,9 @@ def program(place, image, *arguments, **container):
     return workload
 
 
-def at_root(place, host, name, address=PUBLIC):
+def at_root(place, host, name, address=PUBLIC, path="/"):
     entrance = ingress(address=address, place=place, hosts={host: name})
-    entrance["spec"]["rules"][0]["http"]["paths"][0] |= {"path": "/", "pathType": "Prefix"}
+    entrance["spec"]["rules"][0]["http"]["paths"][0] |= {"path": path, "pathType": "Prefix"}
     return entrance
 
 
@@ -58,10 +58,15 @@ def zones(facts):
 
 MIRROR = {"type": "RequestMirror", "requestMirror": {"backendRef": {"namespace": "shop", "name": "shop"}}}
 FALLBACK = {"nginx.ingress.kubernetes.io/default-backend": "shop"}
-NAMED = {
+CADDY = "caddy:2", "reverse-proxy", "--to", "shop.shop.svc:8080"
+CERTAIN = {
     "oauth2-proxy's argument": proxy(OAUTH2_PROXY, TO_SHOP),
     "an argument in two words": proxy(OAUTH2_PROXY, "--upstream", "http://shop.shop:80", host="buy.example.com"),
     "a variable": proxy(OAUTH2_PROXY, env=[{"name": "OAUTH2_PROXY_UPSTREAMS", "value": "http://shop.shop/"}]),
+    "Anubis": proxy("ghcr.io/techarohq/anubis:v1", env=[{"name": "TARGET", "value": "http://shop.shop.svc"}]),
+}
+NAMED = {
+    "only a path of a host": (*proxy(OAUTH2_PROXY, TO_SHOP)[:2], at_root("auth/door", HOST, "door", path="/oauth2")),
     "a file, and the host's name": proxy(OAUTH2_PROXY, "--config=/etc/oauth2_proxy/oauth2_proxy.cfg"),
     "an outpost, and the host's name": proxy(OUTPOST, name="ak-outpost-door"),
     "an outpost that names its own server": (
@@ -71,7 +76,7 @@ NAMED = {
         program("auth/authentik-server", AUTHENTIK),
         service("auth/authentik-server"),
     ),
-    "Caddy": proxy("caddy:2", "reverse-proxy", "--to", "shop.shop.svc:8080"),
+    "Caddy": proxy(*CADDY),
     "two proxies": (
         *proxy("ghcr.io/techarohq/anubis:v1", env=[{"name": "TARGET", "value": "http://inner.auth.svc"}]),
         program("auth/inner", OAUTH2_PROXY, TO_SHOP),
@@ -101,6 +106,9 @@ UNUSED = {
     "a web server": proxy("nginx:1.29"),
     "an identity provider": proxy(
         OAUTH2_PROXY, "--upstream=http://blog.blog.svc", "--oidc-issuer-url=http://shop.shop.svc/realms/home"
+    ),
+    "a provider without discovery": proxy(
+        OAUTH2_PROXY, "--upstream=http://blog.blog.svc", "--redeem-url=http://shop.shop.svc/login/oauth/access_token"
     ),
     "a proxy without a route": proxy(OAUTH2_PROXY, TO_SHOP)[:2],
     "a program that calls it": proxy("example/app:1", TO_SHOP),
@@ -146,14 +154,56 @@ def test_a_store_of_sessions_is_no_upstream():
 
 
 def test_a_private_proxy_leaves_the_count_of_public_applications_known():
-    facts = cluster(*proxy(OAUTH2_PROXY, TO_SHOP, address=HOME), internet=[])
+    facts = cluster(*proxy(*CADDY, address=HOME), internet=[])
     assert shop(facts).exposure.reason == BEHIND_PRIVATE_PROXY
     assert measure_all(facts)["applications.internet"].value == 0
-    assert measure_all(cluster(*proxy(OAUTH2_PROXY, TO_SHOP)))["applications.internet"].value == BEHIND_PROXY
+    assert measure_all(cluster(*proxy(*CADDY)))["applications.internet"].value == BEHIND_PROXY
 
 
 def test_the_list_asks_about_the_service_behind_a_proxy():
-    assert shop(tick(cluster(*proxy(OAUTH2_PROXY, TO_SHOP)), "shop/shop")).zone == "internet"
+    assert shop(tick(cluster(*proxy(*CADDY)), "shop/shop")).zone == "internet"
+
+
+@pytest.mark.parametrize("name", CERTAIN)
+@pytest.mark.parametrize("answer", [{}, {"network": ["service/shop/shop"], "others": "unknown"}])
+def test_an_upstream_is_as_public_as_its_proxy(name, answer):
+    facts = cluster(*CERTAIN[name], *BLOG, internet=[], **answer)
+    assert shop(facts).zone == shop(public(facts, names=OPEN)).zone == "internet"
+    assert zones(facts)["blog"] == "inside"
+
+
+@pytest.mark.parametrize(("ticked", "zone"), [((HOST,), "internet"), ((), "network")])
+def test_an_upstream_follows_the_tick_of_its_proxy_and_has_no_row(ticked, zone):
+    facts = cluster(*proxy(OAUTH2_PROXY, TO_SHOP, address=HOME))
+    assert "shop/shop" not in type_lines(facts, "ok")[1]
+    assert shop(tick(facts, *ticked)).zone == zone
+
+
+@pytest.mark.parametrize("arguments", [CADDY, (OAUTH2_PROXY, "--config=/etc/oauth2_proxy.cfg")])
+def test_an_unticked_row_makes_nothing_private_behind_a_public_proxy(arguments):
+    unanswered = cluster(*proxy(*arguments, address=HOME))
+    for facts in (tick(unanswered, HOST), tick(tick(unanswered), HOST)):
+        assert "service/shop/shop" not in facts.exposure.network
+        assert shop(facts).exposure.reason == BEHIND_PROXY
+
+
+def test_an_unticked_load_balancer_does_not_answer_for_a_public_proxy():
+    objects = *proxy("caddy:2", "--to", "blog.blog.svc:80"), deployment("blog/blog"), balancer("blog/blog", HOME)
+    facts = tick(cluster(*objects))
+    assert "service/blog/blog" in facts.exposure.network
+    assert zones(facts)["blog"] == "unknown"
+
+
+def test_the_list_keeps_the_owners_own_word_on_a_likely_upstream():
+    facts = tick(cluster(*proxy(*CADDY), internet=[], network=["service/shop/shop"]))
+    assert shop(facts).zone == "network"
+
+
+def test_doctor_names_the_service_behind_a_proxy_and_blames_no_tunnel():
+    tunnel = program("edge/cloudflared", "cloudflare/cloudflared:2026.9.1", "tunnel", "run")
+    (finding,) = examine_exposure(cluster(*proxy(*CADDY), tunnel, internet=[HOST]), "")
+    assert "may also reach these Services: shop/shop." in finding.text
+    assert "tunnel" not in finding.text
 
 
 @pytest.mark.parametrize("address", [HOME, "192.168.1.99", ""], ids=["Traefik's address", "a stale one", "none"])

@@ -21,6 +21,7 @@ from kubefolio.model.applications import Application, applications, list_apart
 from kubefolio.model.exposure import can_rule_out_internet, find_exposure_gap
 from kubefolio.model.reach.statements import format_option, name_entry
 from kubefolio.model.reach.suggestions import is_local_host, suggest_option
+from kubefolio.model.reach.upstreams import ABOUT_PROXIES, BEHIND_PRIVATE_PROXY, BEHIND_PROXY
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, survey_of
 from kubefolio.rendering.pages.exposure import place_applications
@@ -137,9 +138,10 @@ def _advise_option(facts: FactSet, *, can_ask_tunnels: bool, can_tick: bool) -> 
     unknown_ways = _list_unknown_ways(facts)
     where_and_line = place_line(suggest_option(locate(facts), unknown_ways))
     lines = [_count_unknown_applications(facts)]
+    lines += _name_services_behind_proxies(unknown_ways)
 
     has_unread_tunnel_rules = survey_of(facts).tunnels.hidden
-    if has_unread_tunnel_rules:
+    if has_unread_tunnel_rules and any(way.reason not in ABOUT_PROXIES for way in unknown_ways):
         if can_ask_tunnels:
             lines += _advise_asking_cloudflared(facts)
         lines.append(_HOW_TO_NAME_SERVICE)
@@ -183,6 +185,13 @@ def _count_unknown_applications(facts: FactSet) -> str:
         if "unknown" in zones_on_map:
             total = len(zones_on_map["unknown"].members)
     return f"not known for {count(total, 'application')}: {most_common_reason}."
+
+
+def _name_services_behind_proxies(ways: list[Way]) -> Iterator[str]:
+    """Yield a line with the Services that a proxy seems to lead to, if there are any."""
+    backends = (way.backends[0] for way in ways if way.reason in (BEHIND_PROXY, BEHIND_PRIVATE_PROXY))
+    if names := sorted({f"{backend.namespace}/{backend.service}" for backend in backends}):
+        yield f"Whoever reaches a proxy may also reach these Services: {shorten(names, MAX_NAMED)}."
 
 
 def _advise_asking_cloudflared(facts: FactSet) -> Iterator[str]:

@@ -104,7 +104,7 @@ def _describe_service(way: Way, service: Service | None) -> Iterator[str]:
     if way.reason == MAY_BE_PASSED_ON:
         yield "its host is public at another Service"
     elif way.reason == BEHIND_PROXY:
-        yield "may be behind a proxy"
+        yield "may be behind a proxy, so not known unless ticked"
     elif way.through == "tailnet":
         yield "Tailscale"
     elif way.through == "tunnel":

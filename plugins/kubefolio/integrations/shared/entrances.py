@@ -125,6 +125,8 @@ class Upstream:
     """The proxy's Service, or what a route names in place of a Service."""
     service: Backend | None = None
     """None if the setting can't be read, so that it may be any."""
+    is_certain: bool = False
+    """Whether the proxy has no other reason to name the Service than to pass requests on to it."""
 
 
 @frozen

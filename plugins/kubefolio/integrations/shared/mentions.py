@@ -47,7 +47,7 @@ _ISSUER_KEY = re.compile(
     r"issuer|discover_?y?_?ur[li]|authority|(auth|authorize|authorization|jwks|jwk.?set)[_-]?(ur[li]|endpoint)"
     r"|(oidc|openid|oauth2?|sso)[_-]?((provider|server|base|idp|discovery|application)[_-]?){0,2}(ur[li]|endpoint|host)$"
     r"|(oidc|openid|oauth2?).{0,30}(providers?_(?!\w{0,20}(icon|logo|avatar))\w{1,20}|token)_?url$"
-    r"|identity.?provider.?url$"
+    r"|identity.?provider.?url$|redeem.?url$"
 )
 _OWN_ADDRESS_KEY = re.compile(r"(next|better|nuxt)_?auth_?url")
 """Where a library for sign-in is told the address of the application that it's part of."""

@@ -93,7 +93,16 @@ class Survey:
                 upstreams += (Upstream(*pair) for pair in product(route.backends, route.side_backends))
         proxies = {upstream.proxy for upstream in upstreams}
         zones = {proxy: widest(map(self._settle, self._list_ways_to(proxy))).zone for proxy in proxies}
-        return ProxiedWays(upstreams, zones, self.statements)
+        certain = {upstream.proxy for upstream in upstreams if upstream.is_certain}
+        root_ways = {proxy: list(self._list_root_ways_to(proxy)) for proxy in certain}
+        return ProxiedWays(upstreams, zones, root_ways, self.statements)
+
+    def _list_root_ways_to(self, backend: Backend) -> Iterator[Way]:
+        """Yield the open paths by which a Service gets `/`, and not only a path such as `/oauth2`."""
+        service = index_services(self._facts).get(backend)
+        direct = self._service_ways[service] if service else ()
+        routed = (way for way in self._root_ways if backend in way.backends)
+        return (self._settle(way) for way in (*direct, *routed) if way.zone != "inside")
 
     def _list_ways_to(self, backend: Backend) -> Iterator[Way]:
         if service := index_services(self._facts).get(backend):
@@ -163,7 +172,8 @@ class Survey:
             ways = [replace(way, is_dead_end=bool(way.through) and not way.is_entrance) for way in ways]
             ways += [_close(way, place_of(service), reason) for way in ways if way.is_dead_end]
         if place_of(service) not in self.proxies:
-            ways += self._proxied.list_ways(place_of(service))
+            has_own_way = self._ports.of_service(service).zone != "inside"
+            ways += self._proxied.list_ways(place_of(service), has_own_way=has_own_way)
         return replace(service, zone=zone, ways=tuple(ways))
 
     def locate_gateway(self, gateway: Gateway) -> Gateway:

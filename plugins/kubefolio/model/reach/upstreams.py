@@ -1,13 +1,16 @@
 """Paths that go on from a proxy to a Service, by settings that aren't routes.
 
-A proxy's arguments or variables may name a Service, but don't show that it's an upstream, so the path is unknown. If
-the upstreams can't be read at all, as in Traefik's file provider, any Service may be one. A sign-in proxy that gets a
-whole host is taken to guard the Services that are named like the host, and any Service if there are none.
+The upstream of a proxy such as oauth2-proxy shares that proxy's paths. A general proxy's settings may name a Service
+for other reasons, so the path is unknown. If the upstreams can't be read at all, as in Traefik's file provider, any
+Service may be one. A sign-in proxy that gets a whole host is taken to guard the Services that are named like the host,
+and any Service if there are none.
 """
 
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Way, Zone
@@ -19,9 +22,10 @@ from kubefolio.integrations.shared.entrances import Upstream
 from kubefolio.model.reach.ports import widest
 from kubefolio.model.reach.statements import EVERYTHING, Statements, list_names
 
-BEHIND_PROXY = Missing("a proxy may pass requests on to it", "undecidable")
+BEHIND_PROXY = Missing("a proxy may pass requests on to an application", "undecidable")
 UNREAD_UPSTREAMS = Missing("a proxy has rules that can't be read, and they may lead to any Service", "undecidable")
-BEHIND_PRIVATE_PROXY = Missing("a proxy on the private network may pass requests on to it", "undecidable")
+BEHIND_PRIVATE_PROXY = Missing("a proxy on the private network may pass requests on to an application", "undecidable")
+ABOUT_PROXIES = (BEHIND_PROXY, UNREAD_UPSTREAMS, BEHIND_PRIVATE_PROXY)
 _LOGIN_HOST = re.compile(r"(.*-)?(o?auth\w*|sso|log-?in|sign-?in|id|idp|identity|accounts?|outpost)(-.*)?")
 _AUTHENTIK_SERVER = re.compile(r"(^|-)authentik(-server)?$")
 
@@ -73,22 +77,39 @@ def _index_namesakes(facts: FactSet) -> Mapping[str, list[Backend]]:
 class ProxiedWays:
     """The paths through proxies to each Service."""
 
-    def __init__(self, upstreams: Iterable[Upstream], zones: Mapping[Backend, Zone], statements: Statements) -> None:
-        """Take who can reach each proxy in `zones`."""
+    def __init__(
+        self,
+        upstreams: Iterable[Upstream],
+        zones: Mapping[Backend, Zone],
+        root_ways: Mapping[Backend, Sequence[Way]],
+        statements: Statements,
+    ) -> None:
+        """Take who can reach each proxy in `zones`, and in `root_ways` the paths by which it gets whole hosts."""
         self._statements = statements
+        self._shared = defaultdict[Backend, list[Way]](list)
         targets = defaultdict[Backend, set[Backend | None]](set)
         for upstream in upstreams:
             targets[upstream.proxy].add(upstream.service)
+            if upstream.service and upstream.is_certain:
+                ways = root_ways.get(upstream.proxy, ())
+                self._shared[upstream.service] += (replace(way, backends=(upstream.service,)) for way in ways)
         self._public = _follow(targets, [proxy for proxy in zones if zones[proxy] in ("internet", "unknown")])
         self._private = _follow(targets, [proxy for proxy in zones if zones[proxy] == "network"])
 
-    def list_ways(self, service: Backend) -> Iterator[Way]:
-        """Yield the path through a proxy to a Service, unless there's none or `exposure` names the Service."""
+    def list_ways(self, service: Backend, *, has_own_way: bool) -> Iterator[Way]:
+        """Yield the paths through proxies to a Service. An entry for it in `exposure` only settles an uncertain one.
+
+        If the Service has a way in of its own, such as a LoadBalancer, an unticked row only answers for that.
+        """
+        shared = self._shared.get(service, ())
+        yield from shared
         reason = self._find_reason(service)
-        if reason is None:
+        explaining = ("network",) if reason == BEHIND_PRIVATE_PROXY else ("internet", "unknown")
+        if reason is None or widest(shared).zone in explaining:
             return
         statement = self._statements.find(list_names("service", f"{service.namespace}/{service.service}"))
-        if statement and statement.entry != EVERYTHING:
+        is_about_own_way = has_own_way and reason == BEHIND_PROXY and statement and statement.yields_to_evidence
+        if statement and statement.entry != EVERYTHING and not is_about_own_way:
             return
         if statement and not statement.opens and reason != BEHIND_PROXY:
             yield Way("inside", is_stated=True, is_inferred=True)

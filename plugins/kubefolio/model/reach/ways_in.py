@@ -46,6 +46,11 @@ class WayIn(NamedTuple):
         return self.entry.partition("@")[2]
 
     @property
+    def is_only_behind_proxy(self) -> bool:
+        """Return whether it's a Service without a way in of its own, to which a proxy may pass requests on."""
+        return self.way.reason == BEHIND_PROXY
+
+    @property
     def is_proven(self) -> bool:
         """Return whether objects show that it's public, and the owner hasn't overruled them by hand."""
         return self.way.zone == "internet" and self.zone == "internet"
@@ -118,6 +123,9 @@ def state_ticks(facts: FactSet, rows: Collection[WayIn], ticked: Collection[str]
         zone = paths[row.entry].zone if row.entry in paths else "inside"
         if row.entry in ticked and zone != "internet":
             internet.append(row.entry)
+        elif row.entry not in ticked and row.is_only_behind_proxy:
+            # The owner has answered for the proxy's host, and may not know this Service. Only their own entry stays.
+            network += [row.entry] if row.entry in before.network else []
         elif row in overruled and zone == "internet":
             network.append(_find_exact_host(row) or row.gateway or row.entry)
         elif row.entry not in ticked and zone in ("internet", "unknown"):
@@ -151,7 +159,12 @@ def _index_ways(facts: FactSet, stated: StatedExposure) -> dict[str, Way]:
     for entry, way in _name_ways(state_exposure(facts, stated)):
         if way.zone != "inside" and is_entry(entry):
             ways[entry].append(way)
-    return {entry: widest(of_entry) for entry, of_entry in ways.items()}
+    return {entry: widest(_prefer_own(of_entry)) for entry, of_entry in ways.items()}
+
+
+def _prefer_own(ways: list[Way]) -> list[Way]:
+    """Return the paths that a row stands for. One through a proxy only has a row if the Service has no other."""
+    return [way for way in ways if way.reason != BEHIND_PROXY] or ways
 
 
 def _name_ways(facts: FactSet) -> Iterator[tuple[str, Way]]:
