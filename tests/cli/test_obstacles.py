@@ -10,11 +10,13 @@ from kubefolio.facts.workloads import Tracking
 from tests.engines.sites import SmallSite
 
 CLAIMS = {
+    "applications.degraded": 0,
     "failure.critical_nodes": "0",
     "gitops.share": "100 %",
     "storage.backed_up": ">= 100",
     "api.availability.30d": "100 %",
 }
+FAILING = "- Crashing: paperless-ngx"
 WEAK_POINTS = (
     "- Let Longhorn release the volumes of a lost node (nodeDownPodDeletionPolicy:",
     "in infrastructure/longhorn)",
@@ -40,7 +42,7 @@ def site(tmp_path_factory):
 @pytest.mark.slow
 def test_the_owner_sees_changes_workloads_volumes_and_outages(site):
     output = site.run("check", "--private").output
-    assert [line for line in (*WEAK_POINTS, "/zorblat", "- Outage: 2026-11-08") if line not in output] == []
+    assert [line for line in (*WEAK_POINTS, "/zorblat", "- Outage: 2026-11-08", FAILING) if line not in output] == []
 
 
 @pytest.mark.slow
@@ -49,3 +51,4 @@ def test_output_for_ci_has_no_weak_points(site):
     assert [line for line in (*WEAK_POINTS, "zorblat") if line in output] == []
     assert output.count("kubefolio check --private") == 3
     assert "- Outage: 2026-11-08" in output
+    assert FAILING in output
