@@ -1,18 +1,23 @@
 """A backup counts while it works, and a failed run warns at once."""
 
 import json
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from msgspec.structs import replace
 
 from benchmarks.facts import NOW, read_objects
 from kubefolio.cli.advice.backups import examine_backups
+from kubefolio.cli.doctor import _examine_cluster
+from kubefolio.collect.read import read_example
 from kubefolio.facts.backups import StatedBackups
 from kubefolio.facts.base import NOT_RECORDED, Missing
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.integrations import KINDS
 from kubefolio.measures import measure_all
 from kubefolio.model.data.backups import find_backups
+from kubefolio.model.status.recurring import is_run_due
+from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.dump import read_dump
 from tests.model.backup_lives import Life, find_night
 from tests.model.backup_objects import KOPIUR, LATER, released, volume
@@ -99,6 +104,63 @@ def test_without_the_failed_runs_a_backup_still_counts_and_doctor_names_the_kind
     assert kind in advice
     assert step in advice
     assert kind not in str(list(examine_backups(whole, StatedBackups(), "")))
+
+
+@pytest.mark.parametrize(("field", "is_named"), [("longhorn_failed_backups", False), ("longhorn_jobs", True)])
+def test_doctor_does_not_say_that_pages_stay_empty_without_the_failed_runs(field, is_named):
+    facts = read_objects(Life("Longhorn", ["good"]).list_objects())
+    facts = unread(replace(facts, version=read_example().version), field, Missing("unread", "forbidden"))
+    said = str(list(_examine_cluster(facts, "Cluster", KubernetesSettings(context="lab"), ())))
+    assert ("stay empty" in said) == is_named
+
+
+@pytest.mark.parametrize(
+    ("tool", "field"), [*((tool, field) for tool, (field, _) in NEW_KINDS.items()), ("K8up", "k8up_backups")]
+)
+@pytest.mark.parametrize("reason", [Missing("unread", "forbidden"), Missing("unread", "not-dumped"), NOT_RECORDED])
+@pytest.mark.parametrize(
+    ("runs", "cron", "is_met"),
+    [
+        (["good", "failed"], None, True),
+        (["failed", "good"], None, True),  # its run may still be going after two hours
+        (["failed", "failed", "good"], None, None),
+        (["skipped", "skipped", "good"], "@weekly", True),
+        (["failed"] * 5 + ["good"], None, False),
+    ],
+    ids=["newest run", "just due", "due", "not due", "late"],
+)
+def test_without_the_failed_runs_a_backup_only_counts_until_the_next_is_due(tool, field, reason, runs, cron, is_met):
+    facts = unread(read_objects(Life(tool, runs, cron=cron).list_objects()), field, reason)
+    for edition in (facts, public(facts)):
+        verdict = find_backups(edition).judge_working(edition.volume_claims.known[0])
+        assert (getattr(verdict, "value", None) is True) == (is_met is True)
+        if is_met is None:
+            assert isinstance(count(edition), Missing)
+
+
+@pytest.mark.parametrize(
+    ("cron", "day", "hours", "is_due"),
+    [
+        ("0 3 * * *", 4, 26, False),
+        ("0 3 * * *", 4, 28, True),
+        ("0 1 * * *", 4, 26, False),
+        ("0 3 * * 1-5", 4, 28, True),
+        ("0 3 * * 1-5", 8, 74, False),
+        ("0 3 * * 1-5", 8, 76, True),
+        ("0 22 * * 0", 4, 170, False),
+        ("0 3 1 * *", 20, 14 * 24, True),
+        ("@hourly", 4, 2.5, True),
+        ("0 3 30 2 *", 4, 9000, False),
+    ],
+)
+def test_a_run_is_due_once_it_had_time_to_finish_in_any_time_zone(cron, day, hours, is_due):
+    saved_at = datetime(2027, 1, day, 3, 10, tzinfo=UTC)  # the 4th is a Monday
+    assert is_run_due(cron, saved_at, saved_at + timedelta(hours=hours)) == is_due
+
+
+def test_a_backup_that_is_200_days_old_is_a_gap_of_200_days():
+    measured = measure_all(read_objects(Life("Longhorn", ["skipped"] * 200 + ["good"]).list_objects()))
+    assert measured["backups.longest_gap"].value == measured["backups.recovery_point"].value > 200 * 24 * 60
 
 
 def test_of_many_backups_of_longhorn_only_the_current_failures_are_kept(tmp_path):

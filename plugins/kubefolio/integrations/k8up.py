@@ -381,6 +381,7 @@ INTEGRATION = Integration(
         ),
     ),
     backup_fields=dict.fromkeys(("k8up_snapshots", "k8up_backups"), mark("K8up's snapshots")),
+    failure_fields=("k8up_backups",),
     audit_fields=("k8up_snapshots", "k8up_backups", "k8up_schedules"),
     schedule_fields=("k8up_schedules",),
     list_schedules=_list_schedules,

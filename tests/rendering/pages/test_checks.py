@@ -68,7 +68,7 @@ def checks(site: PageOptions, facts: FactSet = EXAMPLE) -> str:
         ("certificates", "works", "2 of 2"),
         ("ways-in", "partly", "3 with host ports, not checked"),
         ("replicas", "partly", "23 of 24"),
-        ("backups", "partly", "11 of 24"),
+        ("backups", "partly", "9 of 24"),
         ("attackers", "written", "No count of blocks was read"),
         ("policies", "written", "13 of 33"),
         ("mesh", "written", "29 of 126"),

@@ -1,5 +1,6 @@
 """Whatever becomes of a volume's backups, all pages tell the same, and the private site has what a restore needs."""
 
+import json
 import random
 import re
 
@@ -7,11 +8,13 @@ import pytest
 
 from benchmarks.facts import read_objects
 from kubefolio.collect.read import read_example
+from kubefolio.facts.base import Missing
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.dependencies.rebuild import list_stages
 from kubefolio.rendering.components.notice import PageOptions
 from tests.model.backup_lives import Life, find_night
 from tests.model.manifests import thing
+from tests.model.test_failed_backups import count, unread
 from tests.privacy import public
 from tests.rendering.pages.rendered import read_texts
 from tests.rendering.single_cluster import render
@@ -103,6 +106,38 @@ def test_deleting_the_schedule_silences_no_warning():
     objects = Life("Longhorn", ["skipped"] * 5 + ["good"]).list_objects()
     pages = render_pages(read_objects(each for each in objects if each["kind"] != "RecurringJob"))
     assert read_texts(pages["applications"], ".kf-app__remark") == ["No recent backup"]
+
+
+def beside_a_fresh_volume(runs):
+    """Return the objects of two volumes, of which `shop/orders-1` has had these runs."""
+    fresh = json.dumps(Life("Longhorn", ["good"]).list_objects())
+    fresh = fresh.replace("orders-1", "posts-1").replace("shop", "blog").replace("00000000", "fresh")
+    objects = Life("Longhorn", runs).list_objects()
+    return objects + [each for each in json.loads(fresh) if each not in objects]
+
+
+@pytest.mark.parametrize(
+    ("runs", "answer"),
+    [(["skipped"] * 9 + ["good"], "Its backup is late"), (["failed", "good"], "Its backup is failing")],
+)
+def test_pages_count_a_stopped_backup_as_the_measure_does_and_date_all_volumes(runs, answer):
+    facts = read_objects(beside_a_fresh_volume(runs))
+    texts = {name: read_text(page) for name, page in render_pages(facts).items()}
+    span = rf"last backups from {find_night(len(runs) - 1):%-d %b}[^;]*? to {find_night(0):%-d %b}"
+    assert count(facts) == 1
+    assert re.search(rf"Works partly 1 of 2 volumes; {span}", texts["checks"])
+    assert "Back up 1 more volume" not in texts["checks"]
+    assert re.search(rf"of volumes with [^;]*backup; {span}", texts["architecture"])
+    assert re.search(rf"2 volumes, {span}", texts["architecture"])
+    assert f"Backup of orders-1 {answer}" in texts["applications/shop"]
+    assert "Backup of posts-1 Backed up" in texts["applications/blog"]
+
+
+def test_a_backup_whose_next_run_may_have_failed_unseen_is_not_verified():
+    facts = read_objects(beside_a_fresh_volume(["failed", "failed", "good"]))
+    pages = render_pages(unread(facts, "longhorn_failed_backups", Missing("unread", "forbidden")))
+    assert re.search("Partly verified 1 of 2 volumes.*; 1 not known; failed runs of", read_text(pages["checks"]))
+    assert "Backup of orders-1 Its backup isn't known to work" in read_text(pages["applications/shop"])
 
 
 def test_the_example_answers_what_a_restore_asks():

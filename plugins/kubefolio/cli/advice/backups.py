@@ -15,6 +15,7 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.integrations import INTEGRATIONS
 from kubefolio.model.data.backups import find_backups
 from kubefolio.model.data.stated_backups import list_unmatched
+from kubefolio.model.kinds import FAILURE_FIELDS
 from kubefolio.model.verdict import NotKnown
 
 MAX_NAMED = 8
@@ -56,12 +57,12 @@ def examine_backups(facts: FactSet, stated: StatedBackups, area: str) -> Iterato
 def _examine_failed_runs(facts: FactSet, area: str) -> Iterator[ResultLine]:
     """Yield what to add to the role or the dump, for each tool in use whose failed runs weren't read."""
     for tool in INTEGRATIONS:
-        for kind in (kind for kind in tool.kinds if kind.field in tool.failure_fields):
+        for kind in (kind for kind in tool.kinds if kind.field in FAILURE_FIELDS):
             gap = find_gap(getattr(facts, kind.field))
             is_in_use = any(tool.list_backup_schedules(facts)) or any(tool.list_backups(facts))
             if gap and gap.cause in _REMEDIES and is_in_use:
                 remedy = _REMEDIES[gap.cause].format(kind=f"{kind.resource}.{kind.groups[0]}")
-                text = f"a failed run of {tool.name} only shows once the backup is late.\n{remedy}"
+                text = f"without {tool.name}'s failed runs, a backup only counts until the next is due.\n{remedy}"
                 yield ResultLine("warning", text, area)
 
 

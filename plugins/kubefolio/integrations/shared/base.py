@@ -80,7 +80,7 @@ class Integration:
     list_backup_runs: Callable[[FactSet], Iterable[BackupRun]] = _no_evidence
     """The runs that have ended, for warnings about failures. `BackupRun` has the rules."""
     failure_fields: tuple[str, ...] = ()
-    """Fields of FactSet that only keep failed runs, for `list_backup_runs`. Its backups still count without them."""
+    """Fields of FactSet with the failed runs, for `list_backup_runs`. If unread, a copy counts until a run is due."""
     list_backup_schedules: Callable[[FactSet], Iterable[Reference]] = _no_evidence
     """The objects that set up backups, even if none has run. `list_schedules` has the rows for the list."""
     list_restores: Callable[[FactSet], Iterable[Restores]] = _no_evidence

@@ -7,11 +7,11 @@ Libraries disagree about a step such as `*/2` in one field of days beside a choi
 """
 
 import re
+from bisect import bisect_left
 from calendar import monthrange
-from collections.abc import Iterator
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import product
+from itertools import pairwise, product
 from typing import NamedTuple
 
 from kubefolio.support.arithmetic import exact_sum
@@ -40,6 +40,8 @@ _SATURDAY = 6
 _DAY_MINUTES = 24 * 60
 _CALENDAR = range(2001, 2042)
 """Has each kind of year, with the years that follow it."""
+_ZONE_MINUTES = 14 * 60
+"""The most that a clock is ahead of UTC, or behind it."""
 
 
 @frozen
@@ -209,7 +211,7 @@ def find_longest_wait(schedule: str, runs: int, dialect: Dialect = STANDARD) -> 
     timetable = parse_cron(schedule, dialect)
     if not isinstance(timetable, Timetable):
         return timetable * runs if timetable else None
-    times = [hour * 60 + minute for hour, minute in product(timetable.hours.values, timetable.minutes.values)]
+    times = _list_times(timetable)
     longest = 0
     for days in _list_rhythms(timetable, runs):
         starts = [day * _DAY_MINUTES + time for day, time in product(days, times)]
@@ -218,12 +220,37 @@ def find_longest_wait(schedule: str, runs: int, dialect: Dialect = STANDARD) -> 
     return timedelta(minutes=longest) or None
 
 
+def find_wait_after(schedule: str, moment: datetime, dialect: Dialect = STANDARD) -> timedelta | None:
+    """Return how soon after a moment in UTC a schedule has started a run, whatever its time zone is."""
+    longest = find_longest_wait(schedule, 1, dialect)
+    timetable = parse_cron(schedule, dialect)
+    if not isinstance(timetable, Timetable):
+        return longest
+    calendar = (timetable.days, timetable.months, timetable.weekdays)
+    if all(field.is_any for field in calendar) or any(field.is_chosen for field in (timetable.hours, *calendar)):
+        return longest
+    minute = moment.toordinal() * _DAY_MINUTES + moment.hour * 60 + moment.minute
+    earliest, latest = minute - _ZONE_MINUTES, minute + _ZONE_MINUTES
+    days = _list_days(timetable)
+    position = bisect_left(days, earliest // _DAY_MINUTES)
+    nearby = days[position : position + 4]  # the zones span three days, and one more has the next run
+    starts = (day * _DAY_MINUTES + time for day, time in product(nearby, _list_times(timetable)))
+    moments = [earliest, *(start for start in starts if start > earliest)]
+    waits = [later - start for start, later in pairwise(moments) if start <= latest]
+    return timedelta(minutes=max(waits)) if waits else longest
+
+
+def _list_times(timetable: Timetable) -> list[int]:
+    """Return the minutes of a day at which runs start."""
+    return [hour * 60 + minute for hour, minute in product(timetable.hours.values, timetable.minutes.values)]
+
+
 def _list_rhythms(timetable: Timetable, runs: int) -> set[tuple[int, ...]]:
     """Return each way in which a day with runs is followed by that many more, in days from the first."""
     if timetable.days.is_any and timetable.months.is_any and not timetable.weekdays.relative:  # all weeks are alike
         days = [week * _WEEK + weekday for week, weekday in product(range(runs + 1), timetable.weekdays.values)]
     else:
-        days = list(_list_days(timetable))
+        days = _list_days(timetable)
     rhythms = set()
     for position in range(len(days) - runs):
         window = days[position : position + runs + 1]
@@ -231,8 +258,10 @@ def _list_rhythms(timetable: Timetable, runs: int) -> set[tuple[int, ...]]:
     return rhythms
 
 
-def _list_days(timetable: Timetable) -> Iterator[int]:
-    """Yield the ordinal of each day with runs."""
+@lru_cache(maxsize=16)
+def _list_days(timetable: Timetable) -> list[int]:
+    """Return the ordinal of each day with runs."""
+    days = []
     by_shape: dict[tuple[int, int], list[int]] = {}
     for year, month in product(_CALENDAR, timetable.months.values):
         shape = monthrange(year, month)
@@ -241,7 +270,8 @@ def _list_days(timetable: Timetable) -> Iterator[int]:
             weekdays = {day: (first_from_monday + day) % _WEEK for day in range(1, length + 1)}
             by_shape[shape] = _select_days(timetable, weekdays)
         before = date(year, month, 1).toordinal() - 1
-        yield from [before + day for day in by_shape[shape]]
+        days += [before + day for day in by_shape[shape]]
+    return days
 
 
 def _select_days(timetable: Timetable, weekdays: dict[int, int]) -> list[int]:

@@ -5,7 +5,8 @@ backup is late once its schedule must have come round three times, or after thre
 A paused schedule counts unless another one runs. If a schedule is unread or can't be parsed, lateness isn't known.
 
 `judge` says whether a volume has a backup to restore from, however old. Measures use `judge_working`, which leaves out
-each copy that's late or unreachable, or whose schedule is rejected or has failed since.
+each copy that's late or unreachable, or whose schedule is rejected or has failed since. If a run was due since a
+copy and its tool's failed runs weren't read, it isn't known whether that backup works.
 
 Unless another copy is confirmed, a volume's backup isn't known in cases such as these:
 
@@ -41,7 +42,7 @@ from kubefolio.integrations.shared.evidence import (
     Restores,
 )
 from kubefolio.integrations.shared.schedules import are_all_paused
-from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs
+from kubefolio.model.status.recurring import can_miss_runs, has_missed_runs, is_run_due
 from kubefolio.model.verdict import NotKnown, Shown, Stated, Verdict
 from kubefolio.support.frozen import frozen
 
@@ -58,6 +59,7 @@ __all__ = [
 NO_DESTINATION = Missing("no object that was read shows whether the backup leaves the cluster", "undecidable")
 _OLDER = Missing("its last backup is older than the volume", "undecidable")
 _MAY_BE_LATE = Missing("its last backup is old, and its schedule isn't known", "undecidable")
+_MAY_HAVE_FAILED = Missing("a newer backup is due, and failed runs weren't read", "undecidable")
 _UNSCHEDULED = "@daily"
 """What a volume is held to without any schedule, so that deleting one silences no warning. Archived WAL counts."""
 
@@ -290,6 +292,14 @@ class Backups:
         failure = self._find_failed_run(claim, [copy], of_schedule or of_tool)
         return bool(failure and failure.ended_at > copy.last)
 
+    def _may_have_failed(self, copy: BackupCopy) -> bool:
+        """Return whether a run should have replaced a copy, and nothing that was read would show its failure."""
+        if copy.tool not in self.unread_failures or copy.is_paused:
+            return False
+        if not _has_known_schedule(copy):
+            return is_run_due(_UNSCHEDULED, copy.last, self._now)
+        return any(is_run_due(cron, copy.last + copy.jitter, self._now, copy.dialect) for cron in copy.crons or ())
+
     def _select_working(self, claim: VolumeClaim) -> _Findings:
         """Return what's known of a PVC's backups, without those that have stopped."""
         key = (claim.namespace, claim.name)
@@ -301,7 +311,9 @@ class Backups:
                 if self._has_stopped(claim, copy):
                     continue
                 if not _has_known_schedule(copy) and self._is_old(copy):
-                    doubts.append(BackupDoubt(_MAY_BE_LATE))
+                    doubts.append(BackupDoubt(_MAY_BE_LATE, *key, copy))
+                elif self._may_have_failed(copy):
+                    doubts.append(BackupDoubt(_MAY_HAVE_FAILED, *key, copy))
                 else:
                     copies.append(copy)
             self._working[key] = _Findings(copies, doubts)
@@ -340,7 +352,10 @@ class Backups:
 
     def judge_working_off_cluster(self, claim: VolumeClaim) -> Verdict[bool]:
         """Return whether a PVC has a backup outside the cluster that still works."""
-        return self._judge_off_cluster(claim, self._select_working(claim))
+        copies, doubts = self._select_working(claim)
+        # Whether a backup inside the cluster works makes no difference here.
+        doubts = [each for each in doubts if not (each.copy and each.copy.destination == "cluster")]
+        return self._judge_off_cluster(claim, _Findings(copies, doubts))
 
     def _judge_off_cluster(self, claim: VolumeClaim, findings: _Findings) -> Verdict[bool]:
         copies = findings.copies

@@ -1,6 +1,6 @@
 """The storage of applications: claims, how full they are, and their backups."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime
 
 from kubefolio.facts.base import NOT_RECORDED, Missing
@@ -99,10 +99,19 @@ class Stored:
         return self.used / self.measured_size if self.used and self.measured_size else 0
 
 
+def list_last_backups(volumes: Iterable[Stored]) -> list[datetime]:
+    """Return when each volume was last backed up, of those that ever were."""
+    return [volume.last_backup or volume.answer.copies[0].last for volume in volumes if volume.answer.copies]
+
+
 def date_backups(volumes: Iterable[Stored]) -> datetime | None:
     """Return the date for several volumes: the last backup of the one that has waited longest, of those with any."""
-    copied = (volume for volume in volumes if volume.answer.copies)
-    return min((volume.last_backup or volume.answer.copies[0].last for volume in copied), default=None)
+    return min(list_last_backups(volumes), default=None)
+
+
+def find_newer_backup(times: Collection[datetime]) -> datetime | None:
+    """Return the newest of some volumes' last backups, unless all are from one day, so that one date is enough."""
+    return max(times) if len({time.date() for time in times}) > 1 else None
 
 
 def list_faulted(claims: Iterable[VolumeClaim], facts: FactSet) -> list[VolumeClaim]:

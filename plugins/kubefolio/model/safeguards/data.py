@@ -13,7 +13,7 @@ from kubefolio.model.data.restores import Recalled
 from kubefolio.model.data.storage import Storage, Stored, date_backups
 from kubefolio.model.failure.control_plane import ControlPlane
 from kubefolio.model.safeguards.coverage import Coverage, judge_coverage
-from kubefolio.model.verdict import NotKnown, Stated
+from kubefolio.model.verdict import NotKnown, Shown, Stated
 
 _MIN_MEMBERS = 3
 """The fewest members with which etcd can lose one and keep its quorum."""
@@ -52,7 +52,7 @@ def explain_few_replicas(facts: FactSet, storage: Storage) -> Literal["one-node"
 
 
 def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | None:
-    """Return the verdict on the share of these volumes that have a completed backup; None without volumes."""
+    """Return the verdict on the share of these volumes that have a working backup; None without volumes."""
     if not volumes:
         return None
     doubts = [volume.backed_up.reason for volume in volumes if isinstance(volume.backed_up, NotKnown)]
@@ -71,11 +71,15 @@ def judge_backups(storage: Storage, volumes: Sequence[Stored]) -> Coverage | Non
         is_set_up=bool(storage.backups.schedules) or any(isinstance(volume.backed_up, Stated) for volume in unseen),
         at=date_backups(volumes) if times else None,
     )
+    # A backup that has stopped can still be restored, so it lowers the count, but the state only to `partly`.
+    verdicts = [storage.backups.judge_working(volume.claim) for volume in volumes]
+    proven = [verdict.value for verdict in verdicts if isinstance(verdict, Shown)]
+    coverage = replace(coverage, covered=sum(proven), unknown=len(volumes) - len(proven))
     is_in_trouble = any(volume.archiving_fails_since or volume.answer.is_in_trouble for volume in volumes)
     if coverage.state == "works" and is_in_trouble:
         return replace(coverage, state="partly")
     outdated = sum(bool(volume.answer.untimed) or volume.answer.is_paused for volume in volumes)
-    if coverage.state == "works" and outdated:
+    if coverage.state == "works" and (outdated or coverage.covered < coverage.total):
         return replace(coverage, state="partly", outdated=outdated)
     return coverage
 

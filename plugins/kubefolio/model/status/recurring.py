@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.workloads import Pod, Workload
-from kubefolio.integrations.shared.cron import STANDARD, Dialect, find_longest_wait
+from kubefolio.integrations.shared.cron import STANDARD, Dialect, find_longest_wait, find_wait_after
 
 _REPEATS = 3
 """So many restarts or schedules are no accident."""
@@ -16,6 +16,7 @@ _RECOVERY = timedelta(minutes=10)
 """After so long without a crash, the kubelet forgets a container's back-off."""
 _HOUR = timedelta(hours=1)
 _DAY = timedelta(days=1)
+_LONGEST_RUN = timedelta(hours=3)
 
 
 def is_in_crash_loop(pod: Pod, now: datetime | None) -> bool:
@@ -65,6 +66,12 @@ def has_missed_runs(schedule: str, since: datetime, now: datetime | None, dialec
     """Return whether a cron schedule has come round several times since a moment, and its last run had an hour."""
     wait = find_longest_wait(schedule, _REPEATS, dialect)
     return bool(now and wait and now - since > wait + _HOUR)
+
+
+def is_run_due(schedule: str, since: datetime, now: datetime | None, dialect: Dialect = STANDARD) -> bool:
+    """Return whether a cron schedule has come round since a moment, and that run had one to three hours to finish."""
+    wait = find_wait_after(schedule, since, dialect)
+    return bool(now and wait and now - since > wait + min(max(wait, _HOUR), _LONGEST_RUN))
 
 
 def can_miss_runs(schedule: str, dialect: Dialect = STANDARD) -> bool:

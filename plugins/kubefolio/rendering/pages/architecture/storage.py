@@ -12,7 +12,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
 from kubefolio.measures.base import format_value
-from kubefolio.model.data.storage import list_faulted
+from kubefolio.model.data.storage import find_newer_backup, list_faulted
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, relative
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.parts import HeadedNote, describe_size
@@ -55,6 +55,8 @@ class BackupRow:
     by: str
     what: str
     last: datetime
+    newest: datetime | None = None
+    """Set if some of its volumes were backed up on a later day than `last`."""
 
 
 class UnprotectedVolume(NamedTuple):
@@ -173,7 +175,7 @@ def _list_backups(page_data: PageData) -> Iterator[BackupRow]:
             times[tool].append(last)
     for tool in sorted(times, key=lambda tool: max(times[tool]), reverse=True):
         volumes = trn("{count} volume", "{count} volumes", len(times[tool]))
-        yield BackupRow(tool, volumes, min(times[tool]))
+        yield BackupRow(tool, volumes, min(times[tool]), find_newer_backup(times[tool]))
 
 
 def _list_restores(page_data: PageData) -> Iterator[BackupRow]:

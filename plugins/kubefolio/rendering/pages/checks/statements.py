@@ -108,7 +108,7 @@ STATEMENTS: tuple[Statement, ...] = (
         "backups",
         "Storage",
         mark("Volumes are backed up"),
-        mark("A completed backup that includes the volume. A snapshot on the same disks doesn't count."),
+        mark("A backup of the volume that isn't late or failing. A snapshot on the same disks doesn't count."),
         '"Not verified", if a backup schedule exists but no backup has completed.',
         find_backups,
         ("volume_claims",),
