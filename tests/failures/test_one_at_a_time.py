@@ -18,6 +18,8 @@ from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages import SPECS
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.layout import render_page
+from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.rendering.portfolio.profile import Profile
 from tests.comparisons import CASES
 from tests.failures.breaking import find_object, list_failures, place_of
 
@@ -153,3 +155,11 @@ def test_a_failure_is_named_and_improves_nothing(cluster, group, seed):
 
     assert tried
     assert {failure: faults for failure, faults in tried.items() if faults} == {}
+
+
+@pytest.mark.parametrize("block", ["platform", "runs"])
+def test_the_private_home_page_links_to_those_pages(block):
+    portfolio = Portfolio(read_healthy_site("demo").page_data, Profile(), (), "Lab")
+    text = html.unescape(portfolio.block(block, ""))
+
+    assert [address for address in LINKED if f'href="{address}"' not in text] == []

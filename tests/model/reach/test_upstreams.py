@@ -157,7 +157,7 @@ def test_a_private_proxy_leaves_the_count_of_public_applications_known():
     facts = cluster(*proxy(*CADDY, address=HOME), internet=[])
     assert shop(facts).exposure.reason == BEHIND_PRIVATE_PROXY
     assert measure_all(facts)["applications.internet"].value == 0
-    assert measure_all(cluster(*proxy(*CADDY)))["applications.internet"].value == BEHIND_PROXY
+    assert measure_all(cluster(*proxy(*CADDY)))["applications.internet"].bounds == (1, 2)
 
 
 def test_the_list_asks_about_the_service_behind_a_proxy():
