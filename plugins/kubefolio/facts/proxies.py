@@ -1,4 +1,4 @@
-"""What the arguments of Traefik and cloudflared say about the ways in. No other argument is kept."""
+"""What the arguments of Traefik, cloudflared and other proxies say about the ways in. No other argument is kept."""
 
 import msgspec
 
@@ -58,6 +58,10 @@ class Traefik(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):
     def is_standalone(self) -> bool:
         """Return whether it's known to take no routes from the cluster's objects."""
         return bool(self.providers) and not any(provider.name.startswith("kubernetes") for provider in self.providers)
+
+
+class WithoutUpstreams(msgspec.Struct, frozen=True, tag=True):
+    """A proxy whose arguments leave no upstreams to a file: a mere login page, or ingress-nginx without TCP or UDP."""
 
 
 class Cloudflared(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):

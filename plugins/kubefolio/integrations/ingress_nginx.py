@@ -13,6 +13,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Route, Service, ServicePort
 from kubefolio.facts.routing import RouteRule
 from kubefolio.integrations import aws_load_balancer
+from kubefolio.integrations.other_proxies import list_without_upstreams
 from kubefolio.integrations.shared.addresses import classify_clients, split_list
 from kubefolio.integrations.shared.base import Integration
 from kubefolio.integrations.shared.charts import ChartClass, KnownChart
@@ -112,9 +113,11 @@ def _index_aliases(facts: FactSet) -> Mapping[object, list[Text]]:
     return by_server
 
 
-def _list_stream_ports(controller: Service) -> list[int]:
+def _list_stream_ports(facts: FactSet, controller: Service) -> list[int]:
     """Return the ports that a controller's Service opens for TCP or UDP. Only its ConfigMap tells where they lead."""
-    if controller.type == "ClusterIP":
+    if controller.type == "ClusterIP" or Backend(controller.namespace, controller.name) in list_without_upstreams(
+        facts
+    ):
         return []
     return [port.port for port in controller.ports if _is_stream_port(port)]
 
@@ -128,15 +131,16 @@ def _is_stream_port(port: ServicePort) -> bool:
 def list_stream_targets(facts: FactSet) -> set[Backend]:
     """Return the likeliest targets of its ports for TCP and UDP: the Services with the same port."""
     controllers = find_controllers(facts, "nginx")
-    numbers = {number for controller in controllers for number in _list_stream_ports(controller)}
+    numbers = {number for controller in controllers for number in _list_stream_ports(facts, controller)}
     targets = (service for service in seen(facts.services) if any(port.port in numbers for port in service.ports))
     return {Backend(service.namespace, service.name) for service in targets if service not in controllers}
 
 
 def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
     """Yield each controller with a port for TCP or UDP, which can lead to any port of any Service."""
-    for controller in filter(_list_stream_ports, find_controllers(facts, "nginx")):
-        yield Upstream(Backend(controller.namespace, controller.name))
+    for controller in find_controllers(facts, "nginx"):
+        if _list_stream_ports(facts, controller):
+            yield Upstream(Backend(controller.namespace, controller.name))
 
 
 def list_guards(_facts: FactSet, attachment: Attachment) -> Iterator[Guard]:

@@ -1,13 +1,15 @@
 """Proxies that are configured by their own settings and not by routes, such as oauth2-proxy."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
+from kubefolio.facts.proxies import WithoutUpstreams
 from kubefolio.facts.workloads import Workload
+from kubefolio.integrations.shared.arguments import Program, list_flags, read_variables
 from kubefolio.integrations.shared.backends import index_pod_selectors, index_services
 from kubefolio.integrations.shared.entrances import Upstream
 from kubefolio.integrations.shared.proxies import SIGN_IN_PROXY
@@ -22,12 +24,43 @@ _IMAGES = (
 )
 _SESSION_STORE_PORTS = frozenset({6379, 26379})
 _SESSION_STORE_WORDS = frozenset({"redis", "valkey"})
+_STREAM_FLAGS = frozenset({"tcp-services-configmap", "udp-services-configmap"})
+_OWN_ANSWERS = ("static://", "file://")
+
+
+def lacks_upstreams(containers: Sequence[Program]) -> bool:
+    """Return whether a pod runs only a proxy, and its arguments show that no file can name an upstream."""
+    programs = [container for container in containers if "exporter" not in container.image]
+    if len(programs) != 1:
+        return False
+    if is_image_of(programs[0].image, "ingress-nginx/controller"):
+        flags = dict(list_flags(programs[0]))
+        return bool(flags) and _STREAM_FLAGS.isdisjoint(flags)
+    return is_image_of(programs[0].image, "oauth2-proxy/oauth2-proxy") and _is_login_page(programs[0])
+
+
+def _is_login_page(container: Program) -> bool:
+    """Return whether oauth2-proxy answers every request itself. Flags and variables win over its file."""
+    from_flags = ",".join(value for name, value in list_flags(container) if name == "upstream")
+    upstreams = from_flags or read_variables(container).get("OAUTH2_PROXY_UPSTREAMS", "")
+    return all(upstream.startswith(_OWN_ANSWERS) for upstream in upstreams.split(","))
+
+
+@once
+def list_without_upstreams(facts: FactSet) -> frozenset[Backend]:
+    """Return the Services that only lead to proxies which are known to have no upstreams in a file."""
+    proxies = _list_proxies(facts)
+    others = {proxy for proxy, workload in proxies if not isinstance(workload.proxy, WithoutUpstreams)}
+    return frozenset(proxy for proxy, _ in proxies if proxy not in others)
 
 
 def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
     """Yield the Services that each proxy's arguments and variables name, except its identity provider and stores."""
     for proxy, workload in _list_proxies(facts):
         if not _runs_only(workload, _IMAGES) or isinstance(workload.connections, Missing):
+            continue
+        is_certain = _runs_only(workload, _SINGLE_PURPOSE_IMAGES)
+        if is_certain and proxy in list_without_upstreams(facts):
             continue
         issuers = {(used.namespace, used.name) for used in workload.connections if used.rule == "issuer"}
         for used in workload.connections:
@@ -36,7 +69,7 @@ def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
             is_issuer = is_own_server or (used.namespace, used.name) in issuers
             is_helper = used.store or is_issuer or _keeps_sessions(facts, service)
             if used.rule == "address" and service != proxy and not is_helper:
-                yield Upstream(proxy, service, is_certain=_runs_only(workload, _SINGLE_PURPOSE_IMAGES))
+                yield Upstream(proxy, service, is_certain)
 
 
 def _keeps_sessions(facts: FactSet, name: Backend) -> bool:

@@ -21,6 +21,7 @@ OUTPOST = "ghcr.io/goauthentik/proxy:2026.2"
 AUTHENTIK = "ghcr.io/goauthentik/server:2026.2"
 NGINX = "registry.k8s.io/ingress-nginx/controller:v1.14.0"
 BLOG = deployment("blog/blog"), service("blog/blog")
+STREAMS = "--tcp-services-configmap=edge/tcp-services"
 TO_SHOP = "--upstream=http://shop.shop.svc:80"
 
 
@@ -90,8 +91,13 @@ UNREAD = {
     "Traefik's file provider": running("--providers.file.directory=/dynamic"),
     "a Traefik with no other provider": proxy("traefik:v3.5", "--providers.file.directory=/dynamic"),
     "Traefik's configuration in a file": running("--configfile=/config/traefik.yaml"),
-    "a TCP port of the chart": nginx(**{"2222-tcp": 2222}),
-    "a port that was added by hand": nginx(ssh=22),
+    "a TCP port of the chart": nginx(STREAMS, **{"2222-tcp": 2222}),
+    "a port that was added by hand": nginx(STREAMS, ssh=22),
+    "a port, and arguments that aren't shown": nginx(ssh=22),
+    "oauth2-proxy's file": proxy(OAUTH2_PROXY, "--config=/etc/oauth2_proxy.cfg", host="gate.example.com"),
+    "an upstream from a Secret": proxy(
+        OAUTH2_PROXY, "--upstream=static://202", "--upstream=$(TARGET)", host="gate.example.com"
+    ),
     "Envoy Gateway's Backend": route_to_blog(
         backendRefs=[{"group": "gateway.envoyproxy.io", "kind": "Backend", "name": "till"}]
     ),
@@ -113,7 +119,12 @@ UNUSED = {
     "a proxy without a route": proxy(OAUTH2_PROXY, TO_SHOP)[:2],
     "a program that calls it": proxy("example/app:1", TO_SHOP),
     "Traefik": running(),
-    "ingress-nginx": nginx("--tcp-services-configmap=edge/tcp-services", metrics=10254),
+    "ingress-nginx": nginx(STREAMS, metrics=10254),
+    "ingress-nginx with a port, but no ConfigMap for it": nginx("--ingress-class=nginx", stats=9913),
+    "a login page under any name": proxy(OAUTH2_PROXY, "--config=/a.cfg", "--upstream=static://202"),
+    "a login page by a variable": proxy(
+        OAUTH2_PROXY, env=[{"name": "OAUTH2_PROXY_UPSTREAMS", "value": "file:///dev/null"}], host="gate.example.com"
+    ),
     "a route to a Service": route_to_blog(),
 }
 

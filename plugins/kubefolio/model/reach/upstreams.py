@@ -16,7 +16,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.exposure import Backend, Way, Zone
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.integrations import INTEGRATIONS
-from kubefolio.integrations.other_proxies import list_sign_in_services
+from kubefolio.integrations.other_proxies import list_sign_in_services, list_without_upstreams
 from kubefolio.integrations.shared.backends import index_services
 from kubefolio.integrations.shared.entrances import Upstream
 from kubefolio.model.reach.ports import widest
@@ -35,7 +35,7 @@ def list_upstreams(facts: FactSet, root_ways: Sequence[Way], *, has_forward_auth
     upstreams: list[Upstream] = []
     for integration in INTEGRATIONS:
         upstreams += integration.list_upstreams(facts)
-    explained = {upstream.proxy for upstream in upstreams}
+    explained = {upstream.proxy for upstream in upstreams} | list_without_upstreams(facts)
     for proxy, hosts in _index_guarded_hosts(facts, root_ways).items():
         if proxy in explained:
             continue
