@@ -23,7 +23,7 @@ REMOVED_OPTIONS = {"redirects", "aliases.key_env"}
 """Each needs an upgrade step."""
 WITHOUT_ANSWER = (
     "network\nexposure: network shown by ['Gateway', 'HTTPRoute', 'Service']",
-    "unknown\nexposure: not known: the owner hasn't said yet whether the internet reaches it",
+    "unknown\nexposure: not known: the owner hasn't said yet which ways in are public",
 )
 """1.9.0 called a private address private, although its snapshot doesn't say whether a port is forwarded."""
 

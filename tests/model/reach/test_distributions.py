@@ -220,4 +220,4 @@ def test_an_unread_action_of_a_load_balancer_is_given_as_the_reason():
 
 def test_a_way_in_that_the_owner_has_not_listed_is_given_as_the_reason():
     facts = cluster(ingress(address=HOME), internet=["class/other"], others="unknown")
-    assert shop(facts).exposure.reason.missing == "the owner hasn't said yet whether the internet reaches it"
+    assert shop(facts).exposure.reason.missing == "the owner hasn't said yet which ways in are public"

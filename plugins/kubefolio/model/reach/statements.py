@@ -18,7 +18,7 @@ from kubefolio.integrations.shared.addresses import covers
 
 OPTION = "exposure"
 EVERYTHING = "*"
-NOT_LISTED = Missing("the owner hasn't said yet whether the internet reaches it", "undecidable")
+NOT_LISTED = Missing("the owner hasn't said yet which ways in are public", "undecidable")
 _NARROWNESS = {"class": 0, "entrypoint": 2, "workload": 2}
 _MAIN_ENTRY_POINTS = ("entrypoint/web", "entrypoint/websecure", "entrypoint/default")
 
