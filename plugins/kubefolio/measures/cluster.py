@@ -206,12 +206,13 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
     capacity = of_nodes("capacity")
     allocatable = of_nodes("allocatable")
     noun = title if title.isupper() else title.lower()
+    shared = "Nodes that are containers share their host, which counts once."
     threads = " Hardware threads, not physical cores." if resource == "cpu" else ""
     return (
         Measure(
             f"{resource}.capacity",
             f"{title} capacity",
-            f"Sum of status.capacity.{resource} over the nodes that are ready and not virtual.{threads}",
+            f"Sum of status.capacity.{resource} over the nodes that are ready and not virtual. {shared}{threads}",
             capacity,
             unit,
             adds_up=True,
@@ -220,7 +221,7 @@ def _capacity(resource: str, title: str, unit: Unit) -> tuple[Measure, ...]:
             f"{resource}.allocatable",
             f"{title} allocatable",
             f"Sum of status.allocatable.{resource} over the nodes that are ready and not virtual: what pods may "
-            "request.",
+            f"request. {shared}",
             allocatable,
             unit,
             adds_up=True,
