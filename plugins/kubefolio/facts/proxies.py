@@ -64,6 +64,12 @@ class WithoutUpstreams(msgspec.Struct, frozen=True, tag=True):
     """A proxy whose arguments leave no upstreams to a file: a mere login page, or ingress-nginx without TCP or UDP."""
 
 
+class WithUpstreams(msgspec.Struct, frozen=True, tag=True):
+    """oauth2-proxy or Anubis, with the hosts in its setting for upstreams."""
+
+    hosts: Private[tuple[Untrusted, ...]]
+
+
 class Cloudflared(msgspec.Struct, frozen=True, omit_defaults=True, tag=True):
     """Where cloudflared tells its rules, and what it told."""
 

@@ -13,7 +13,7 @@ from kubefolio.facts.editions import AliasedImage, AliasedNode, Name, Private, P
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.links import Links
-from kubefolio.facts.proxies import Cloudflared, Traefik, WithoutUpstreams
+from kubefolio.facts.proxies import Cloudflared, Traefik, WithoutUpstreams, WithUpstreams
 from kubefolio.facts.scheduling import Fates, PodRules
 from kubefolio.facts.selector import Requirement, Selector
 
@@ -137,7 +137,7 @@ class Workload(Tracked, frozen=True):
     """Empty once its source has looked them up."""
     has_node_name: Public[bool | Missing] = NOT_RECORDED
     """Whether its pod template names a node, which bypasses the scheduler."""
-    proxy: Private[Traefik | Cloudflared | WithoutUpstreams | None] = None
+    proxy: Private[Traefik | Cloudflared | WithUpstreams | WithoutUpstreams | None] = None
     """None for other software, and if it wasn't recorded."""
     waits_since: Public[datetime | Missing | None] = NOT_RECORDED
     """A CronJob's last success, else its creation. None for other kinds, and before its first run."""

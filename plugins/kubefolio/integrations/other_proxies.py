@@ -2,21 +2,26 @@
 
 from collections.abc import Iterator, Sequence
 
-from kubefolio.facts.base import Missing
+from kubefolio.facts.base import Missing, Untrusted
+from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.exposure import Backend
 from kubefolio.facts.factset import FactSet, once
 from kubefolio.facts.image import is_image_of
 from kubefolio.facts.merge import seen
-from kubefolio.facts.proxies import WithoutUpstreams
+from kubefolio.facts.proxies import WithoutUpstreams, WithUpstreams
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations.shared.arguments import Program, list_flags, read_variables
 from kubefolio.integrations.shared.backends import index_pod_selectors, index_services
 from kubefolio.integrations.shared.entrances import Upstream
+from kubefolio.integrations.shared.mentions import list_services_meant, list_url_hosts
 from kubefolio.integrations.shared.proxies import SIGN_IN_PROXY
 
 _SIGN_IN_IMAGES = ("oauth2-proxy/oauth2-proxy", "goauthentik/proxy")
-_SINGLE_PURPOSE_IMAGES = ("oauth2-proxy/oauth2-proxy", "techarohq/anubis")
-"""Apart from an identity provider and a store, their settings only name upstreams."""
+_UPSTREAM_SETTINGS = {
+    "oauth2-proxy/oauth2-proxy": ("upstream", "OAUTH2_PROXY_UPSTREAMS"),
+    "techarohq/anubis": ("target", "TARGET"),
+}
+"""The flag and the variable in which each image takes its upstreams."""
 _IMAGES = (
     *_SIGN_IN_IMAGES,
     *("caddy", "haproxy", "nginx", "nginxinc/nginx-unprivileged", "envoyproxy/envoy"),
@@ -28,22 +33,33 @@ _STREAM_FLAGS = frozenset({"tcp-services-configmap", "udp-services-configmap"})
 _OWN_ANSWERS = ("static://", "file://")
 
 
-def lacks_upstreams(containers: Sequence[Program]) -> bool:
-    """Return whether a pod runs only a proxy, and its arguments show that no file can name an upstream."""
+def read_upstreams(containers: Sequence[Program]) -> WithUpstreams | WithoutUpstreams | None:
+    """Return what the settings of a pod that runs only a proxy show of its upstreams; None if they show nothing."""
     programs = [container for container in containers if "exporter" not in container.image]
     if len(programs) != 1:
-        return False
-    if is_image_of(programs[0].image, "ingress-nginx/controller"):
-        flags = dict(list_flags(programs[0]))
-        return bool(flags) and _STREAM_FLAGS.isdisjoint(flags)
-    return is_image_of(programs[0].image, "oauth2-proxy/oauth2-proxy") and _is_login_page(programs[0])
+        return None
+    program = programs[0]
+    if is_image_of(program.image, "ingress-nginx/controller"):
+        flags = dict(list_flags(program))
+        return WithoutUpstreams() if flags and _STREAM_FLAGS.isdisjoint(flags) else None
+    for image, (flag, variable) in _UPSTREAM_SETTINGS.items():
+        if is_image_of(program.image, image):
+            return _read_setting(program, flag, variable)
+    return None
 
 
-def _is_login_page(container: Program) -> bool:
-    """Return whether oauth2-proxy answers every request itself. Flags and variables win over its file."""
-    from_flags = ",".join(value for name, value in list_flags(container) if name == "upstream")
-    upstreams = from_flags or read_variables(container).get("OAUTH2_PROXY_UPSTREAMS", "")
-    return all(upstream.startswith(_OWN_ANSWERS) for upstream in upstreams.split(","))
+def _read_setting(container: Program, flag: str, variable: str) -> WithUpstreams | WithoutUpstreams | None:
+    """Return the upstreams in a flag, or else in a variable. Both win over a file, except oauth2-proxy's alpha one."""
+    flags = list(list_flags(container))
+    if "alpha-config" in dict(flags):
+        return None
+    from_flags = ",".join(value for name, value in flags if name == flag)
+    upstreams = (from_flags or read_variables(container).get(variable, "")).split(",")
+    others = [upstream for upstream in upstreams if not upstream.startswith(_OWN_ANSWERS)]
+    if not others:
+        return WithoutUpstreams()
+    hosts = list_url_hosts(" ".join(others))
+    return WithUpstreams(tuple(map(Untrusted, hosts))) if hosts else None
 
 
 @once
@@ -59,17 +75,26 @@ def list_upstreams(facts: FactSet) -> Iterator[Upstream]:
     for proxy, workload in _list_proxies(facts):
         if not _runs_only(workload, _IMAGES) or isinstance(workload.connections, Missing):
             continue
-        is_certain = _runs_only(workload, _SINGLE_PURPOSE_IMAGES)
-        if is_certain and proxy in list_without_upstreams(facts):
+        if _runs_only(workload, _SIGN_IN_IMAGES) and proxy in list_without_upstreams(facts):  # a mere login page
             continue
+        certain = _list_certain_upstreams(workload)
         issuers = {(used.namespace, used.name) for used in workload.connections if used.rule == "issuer"}
         for used in workload.connections:
             service = Backend(used.namespace, used.name)
             is_own_server = list_sign_in_services(facts) >= {proxy, service}  # as an outpost names authentik
             is_issuer = is_own_server or (used.namespace, used.name) in issuers
             is_helper = used.store or is_issuer or _keeps_sessions(facts, service)
-            if used.rule == "address" and service != proxy and not is_helper:
+            is_certain = service in certain
+            if used.rule == "address" and service != proxy and (is_certain or not is_helper):
                 yield Upstream(proxy, service, is_certain)
+
+
+def _list_certain_upstreams(workload: Workload) -> set[Backend]:
+    """Return the Services that a proxy's setting for upstreams may mean. It names others too, as for its traces."""
+    hosts = workload.proxy.hosts if isinstance(workload.proxy, WithUpstreams) else ()
+    mentions = (Mention("address", workload.namespace, host) for host in hosts)
+    places = (place for mention in mentions for place in list_services_meant(mention))
+    return {Backend(Untrusted(namespace), Untrusted(name)) for namespace, name in places}
 
 
 def _keeps_sessions(facts: FactSet, name: Backend) -> bool:

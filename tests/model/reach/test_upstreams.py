@@ -64,6 +64,7 @@ CERTAIN = {
     "oauth2-proxy's argument": proxy(OAUTH2_PROXY, TO_SHOP),
     "an argument in two words": proxy(OAUTH2_PROXY, "--upstream", "http://shop.shop:80", host="buy.example.com"),
     "a variable": proxy(OAUTH2_PROXY, env=[{"name": "OAUTH2_PROXY_UPSTREAMS", "value": "http://shop.shop/"}]),
+    "an upstream that's also the provider": proxy(OAUTH2_PROXY, TO_SHOP, "--redeem-url=http://shop.shop.svc/token"),
     "Anubis": proxy("ghcr.io/techarohq/anubis:v1", env=[{"name": "TARGET", "value": "http://shop.shop.svc"}]),
 }
 NAMED = {
@@ -78,6 +79,12 @@ NAMED = {
         service("auth/authentik-server"),
     ),
     "Caddy": proxy(*CADDY),
+    "an address that isn't the upstream": proxy(
+        OAUTH2_PROXY, "--upstream=http://127.0.0.1:8080", "--profile-url=http://shop.shop.svc/api/v1/user"
+    ),
+    "a collector of traces": proxy(
+        OAUTH2_PROXY, "--config=/a.cfg", env=[{"name": "OTEL_EXPORTER_OTLP_ENDPOINT", "value": "http://shop.shop:4318"}]
+    ),
     "two proxies": (
         *proxy("ghcr.io/techarohq/anubis:v1", env=[{"name": "TARGET", "value": "http://inner.auth.svc"}]),
         program("auth/inner", OAUTH2_PROXY, TO_SHOP),
@@ -95,6 +102,12 @@ UNREAD = {
     "a port that was added by hand": nginx(STREAMS, ssh=22),
     "a port, and arguments that aren't shown": nginx(ssh=22),
     "oauth2-proxy's file": proxy(OAUTH2_PROXY, "--config=/etc/oauth2_proxy.cfg", host="gate.example.com"),
+    "a file that wins over a variable": proxy(
+        OAUTH2_PROXY,
+        "--alpha-config=/a.yaml",
+        env=[{"name": "OAUTH2_PROXY_UPSTREAMS", "value": "static://202"}],
+        host="gate.example.com",
+    ),
     "an upstream from a Secret": proxy(
         OAUTH2_PROXY, "--upstream=static://202", "--upstream=$(TARGET)", host="gate.example.com"
     ),

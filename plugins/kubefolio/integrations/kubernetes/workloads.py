@@ -10,7 +10,7 @@ from kubefolio.facts.base import NOT_RECORDED
 from kubefolio.facts.cluster import Resources
 from kubefolio.facts.dependencies import Mention
 from kubefolio.facts.details import PodDetails
-from kubefolio.facts.proxies import Cloudflared, Traefik, WithoutUpstreams
+from kubefolio.facts.proxies import Cloudflared, Traefik, WithoutUpstreams, WithUpstreams
 from kubefolio.facts.workloads import TEMPLATE_OWNERS, Container, ObjectChange, PodSpec, Stop, Tracking
 from kubefolio.integrations import other_backups, other_proxies
 from kubefolio.integrations.cilium import is_started_without_policies
@@ -332,11 +332,11 @@ def _read_mentions(
     return tuple(sorted(mentions))
 
 
-def _read_proxy(main: list[ContainerWire] | None) -> Traefik | Cloudflared | WithoutUpstreams | None:
+def _read_proxy(main: list[ContainerWire] | None) -> Traefik | Cloudflared | WithUpstreams | WithoutUpstreams | None:
     for container in main or ():
         if settings := read_traefik(container) or read_cloudflared(container):
             return settings
-    return WithoutUpstreams() if other_proxies.lacks_upstreams(main or ()) else None
+    return other_proxies.read_upstreams(main or ())
 
 
 def _read_backup_tool(template: str, *, is_scheduled: bool) -> Conversion:

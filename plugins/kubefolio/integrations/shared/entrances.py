@@ -126,7 +126,7 @@ class Upstream:
     service: Backend | None = None
     """None if the setting can't be read, so that it may be any."""
     is_certain: bool = False
-    """Whether the proxy has no other reason to name the Service than to pass requests on to it."""
+    """Whether the proxy's setting for upstreams names the Service, and not just any of its settings."""
 
 
 @frozen
