@@ -303,7 +303,7 @@ def test_a_discreet_program_is_hidden_in_any_name_that_outlasts_it(word, left, n
     assert word in repr(redactor(facts, names=Choice(publish=(word,)), objects="publish").redact(facts))
 
 
-@pytest.mark.parametrize("name", ["transmission", "flood-alerts", "vault-kms-server", "qui", "sonarrow"])
+@pytest.mark.parametrize("name", ["transmission", "flood-alerts", "vault-kms-server", "qui", "sonarrow", "bookshelf"])
 def test_an_everyday_word_in_a_name_is_no_discreet_program(name):
     facts = read_objects([leftover("Namespace", name), run(f"{name}/grafana", "grafana/grafana:12.0.0")])
     assert not redactor(facts).names.hides_any

@@ -23,6 +23,8 @@ from kubefolio.privacy.names import WORD, Names, key_of, list_key_runs, ordinary
 from kubefolio.privacy.naming.entries import DiscreetProgram, NamespaceAndName
 
 _NAME_GROUPS = ("applications", "names", "workloads", "objects", "references", "labels", "hosts")
+_ALSO_WORDS = frozenset({"bookshelf"})
+"""Keys that people also call a namespace or a host of other programs. They only count while their program runs."""
 
 
 def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions) -> tuple[DiscreetProgram, ...]:
@@ -45,7 +47,9 @@ def find_discreet(shown: Collection[FactSet], found: Found, decisions: Decisions
         places[program].add((namespace, name))
     spellings = defaultdict[Software, list[str]](list)
     for key in sorted(_list_mentioned_keys(found, words)):  # a namespace or a volume may outlast its program
-        spellings[_index_keys()[key]].append(key)
+        program = _index_keys()[key]
+        if key not in _ALSO_WORDS or program in places:
+            spellings[program].append(key)
     programs = []
     for program in sorted({*places, *spellings}, key=lambda program: program.id):
         used_in = places[program]
