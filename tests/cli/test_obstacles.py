@@ -5,9 +5,14 @@ import yaml
 from msgspec.structs import replace
 
 from examples.homelab.record import SNAPSHOT
+from kubefolio.cli.advice.obstacles import _list_failing
 from kubefolio.facts.snapshot import read_snapshot, write_snapshot
 from kubefolio.facts.workloads import Tracking
 from tests.engines.sites import SmallSite
+from tests.failures.test_other_workloads import cluster, run
+from tests.model.manifests import service
+from tests.model.upstream import synced
+from tests.privacy import public
 
 CLAIMS = {
     "applications.degraded": 0,
@@ -52,3 +57,16 @@ def test_output_for_ci_has_no_weak_points(site):
     assert output.count("kubefolio check --private") == 3
     assert "- Outage: 2026-11-08" in output
     assert FAILING in output
+
+
+def test_output_for_ci_only_counts_the_failures_that_the_site_only_counts():
+    hidden = synced("tv", [*run("tv/sonarr", "linuxserver/sonarr:4.0.1", crashes=True), service("tv/sonarr")])
+    facts = cluster(*hidden, *run("savannah/zebra", "example/zebra:1.0", crashes=True), dns_crashes=True)
+    dns = "Crashing: Deployment kube-system/coredns"
+
+    assert list(_list_failing(facts)) == [dns, "Crashing: Deployment savannah/zebra", "Crashing: tv"]
+    assert list(_list_failing(public(facts))) == [
+        dns,
+        "Failing: 1 unnamed workload",
+        "Not healthy: 1 hidden application",
+    ]

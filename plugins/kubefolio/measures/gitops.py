@@ -13,11 +13,12 @@ from kubefolio.model.applications import (
     applications,
     is_switched_off,
     list_apart,
+    list_counted_for_exposure,
     list_exposed_apart,
     may_have_dead_end,
 )
 from kubefolio.model.declared import check_unread
-from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, find_public_doubt, is_only_entrance
+from kubefolio.model.exposure import NO_ANSWER, can_rule_out_internet, find_public_doubt
 from kubefolio.model.ownership import find_managed_workloads, list_orphans
 from kubefolio.model.status.other_workloads import list_other_failures
 from kubefolio.model.verdict import NotKnown, Verdict
@@ -97,8 +98,7 @@ def _check_known(facts: FactSet, verdicts: list[Verdict[object]]) -> None:
 
 
 def _count_on_internet(facts: FactSet) -> Value | Windowed:
-    every = (*applications(facts), *list_exposed_apart(facts))
-    counted = [application for application in every if not is_only_entrance(application.ways)]
+    counted = list_counted_for_exposure(facts)
     doubts = list(filter(None, (find_public_doubt(each.exposure, each.ways) for each in counted)))
     count = sum(application.zone == "internet" for application in counted)
     if doubts and count:  # those that are known can already miss a target
@@ -106,6 +106,7 @@ def _count_on_internet(facts: FactSet) -> Value | Windowed:
         return Windowed(count, None, note, Bounds(count, count + len(doubts)), tr("or more"))
     if doubts:
         return doubts[0]
+    every = (*applications(facts), *list_exposed_apart(facts))
     if not count and not can_rule_out_internet(facts, (application.exposure for application in every)):
         return NO_ANSWER
     return count

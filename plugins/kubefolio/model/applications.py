@@ -30,7 +30,7 @@ from kubefolio.facts.recognised import Identity
 from kubefolio.facts.software import Group, Software
 from kubefolio.model.application_type import Application
 from kubefolio.model.draft import Draft
-from kubefolio.model.exposure import judge_ways, list_ways
+from kubefolio.model.exposure import is_only_entrance, judge_ways, list_ways
 from kubefolio.model.grouping.drafts import combine, list_drafts_with_steps
 from kubefolio.model.grouping.idle_units import name_unit
 from kubefolio.model.grouping.namesakes import find_qualifiers
@@ -108,6 +108,12 @@ def list_exposed_apart(facts: FactSet) -> tuple[Application, ...]:
     exposed = [unit for unit in list_apart(facts) if unit.has_address]
     counted = {way.hops for application in applications(facts) for way in application.ways} if exposed else set()
     return tuple(unit for unit in exposed if any(way.through and way.hops not in counted for way in unit.ways))
+
+
+def list_counted_for_exposure(facts: FactSet) -> list[Application]:
+    """Return what a count of exposed applications is about: no gateways, but also the folders that lead elsewhere."""
+    every = (*applications(facts), *list_exposed_apart(facts))
+    return [application for application in every if not is_only_entrance(application.ways)]
 
 
 def may_join(unit: _Place, served: _Place) -> bool:

@@ -9,26 +9,25 @@ from functools import cached_property, partial
 
 from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.site import OwnSite
+from kubefolio.cli.terminal.output import count
 from kubefolio.collect.policy import INSPECTION
 from kubefolio.facts.base import Missing, Namespaced, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Fleet
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.measures.availability import Objective, list_outages
 from kubefolio.measures.base import Measure, format_value
-from kubefolio.model.applications import Application, list_with_apart
+from kubefolio.model.applications import list_counted_for_exposure, list_with_apart
 from kubefolio.model.data.backups import Backups, find_backups
-from kubefolio.model.exposure import is_only_entrance
 from kubefolio.model.ownership import find_managed_workloads
-from kubefolio.model.status.other_workloads import list_other_failures
 from kubefolio.model.status.workload_health import list_nodes_down
 from kubefolio.model.verdict import Shown, Verdict
 from kubefolio.pipeline.steps import read_facts
 from kubefolio.privacy.aliases import is_hidden
-from kubefolio.rendering.components.condition import describe_condition, describe_health
+from kubefolio.rendering.components.condition import describe_condition
 from kubefolio.rendering.pages.dependencies.advice import describe_advice
+from kubefolio.rendering.pages.other_workloads import describe_other_failures
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.owner_file import read_duration
 from kubefolio.support.problems import ignore
@@ -60,12 +59,8 @@ def _list_volumes(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], words:
             yield f"{words}: {_name(claim)}"
 
 
-def _name(subject: Namespaced | Reference) -> str:
+def _name(subject: Namespaced) -> str:
     return "(hidden)" if is_hidden(subject.namespace, subject.name) else f"{subject.namespace}/{subject.name}"
-
-
-def _name_application(application: Application) -> str:
-    return "(hidden)" if application.is_hidden else application.name
 
 
 def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator[str]:
@@ -78,15 +73,23 @@ def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator
 
 
 def _list_failing(facts: FactSet) -> Iterator[str]:
-    """Yield the workloads outside of applications first, since an application may fail for lack of DNS."""
-    for health in list_other_failures(facts):
-        subject = health.cause.subject
-        state = describe_health(health, (), facts.observed_at)
-        yield f"{state.word}: {subject.kind} {_name(subject)}"
-    for application in list_with_apart(facts):
-        if application.health in ("Degraded", "Missing", "Progressing"):
+    """Yield the workloads outside of applications first, since an application may fail for lack of DNS.
+
+    What the site only counts is only counted here too.
+    """
+    others = describe_other_failures(facts)
+    for workload in others.named:
+        place = "/".join(filter(None, (workload.namespace, workload.name)))
+        yield f"{workload.condition.word}: {workload.kind} {place}"
+    if others.unnamed:
+        yield f"Failing: {count(others.unnamed, 'unnamed workload')}"
+    failing = [each for each in list_with_apart(facts) if each.health in ("Degraded", "Missing", "Progressing")]
+    for application in failing:
+        if not application.is_hidden:
             state = describe_condition(application, facts.observed_at, has_git=False)
-            yield f"{state.word}: {_name_application(application)}"
+            yield f"{state.word}: {application.name}"
+    if hidden := sum(application.is_hidden for application in failing):
+        yield f"Not healthy: {count(hidden, 'hidden application')}"
 
 
 def _list_nodes_down(facts: FactSet) -> Iterator[str]:
@@ -94,9 +97,10 @@ def _list_nodes_down(facts: FactSet) -> Iterator[str]:
 
 
 def _list_on_internet(facts: FactSet) -> Iterator[str]:
-    for application in list_with_apart(facts):
-        if application.zone == "internet" and not is_only_entrance(application.ways):
-            yield f"Open to the internet: {_name_application(application)}"
+    for application in list_counted_for_exposure(facts):
+        if application.zone == "internet":
+            name = "(hidden)" if application.is_hidden else application.name
+            yield f"Open to the internet: {name}"
 
 
 _WHAT_RUNS: dict[str, _ListObstacles] = {
