@@ -47,6 +47,11 @@ def test_doctor_offers_the_empty_list_if_there_is_no_way_in():
     assert not list(examine_exposure(cluster(internet=[]), ""))
 
 
+def test_doctor_offers_the_empty_list_to_an_owner_who_has_only_named_private_entries():
+    (finding,) = examine_exposure(cluster(*HIDDEN, network=["class/traefik"]), "")
+    assert "internet: []" in finding.text
+
+
 def test_the_rest_never_includes_what_a_tunnel_reaches():
     facts = cluster(ingress_route(), *BLOG, rules=[{"hostname": "*.example.com", "service": "https://traefik.traefik"}])
     assert zones(facts) == ["unknown", "internet"]

@@ -150,6 +150,8 @@ def _advise_option(facts: FactSet, *, can_ask_tunnels: bool, can_tick: bool) -> 
         likely_forwarded = {name_entry(way) for way in unknown_ways if not all(map(is_local_host, way.hosts))}
         lines += _warn_of_local_hosts(unknown_ways, likely_forwarded)
 
+    if facts.exposure is not None and facts.exposure.internet is None:  # entries under `network` alone confirm no list
+        lines.append("If the internet reaches nothing, add this to 'exposure': internet: []")
     instruction = f"each entry from 'unknown' to 'internet' or 'network', and put this line {where_and_line}"
     if can_tick:
         lines.append("To tick what the internet reaches in a list, type: kubefolio init")
