@@ -22,7 +22,7 @@ from kubefolio.model.applications import list_counted_for_exposure, list_with_ap
 from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.ownership import find_managed_workloads
 from kubefolio.model.status.workload_health import list_nodes_down
-from kubefolio.model.verdict import Shown, Verdict
+from kubefolio.model.verdict import NotKnown, Shown, Verdict
 from kubefolio.pipeline.steps import read_facts
 from kubefolio.privacy.aliases import is_hidden
 from kubefolio.rendering.components.condition import describe_condition
@@ -53,10 +53,10 @@ def _list_unmanaged(facts: FactSet) -> Iterator[str]:
 
 
 def _list_volumes(judge: Callable[[Backups, VolumeClaim], Verdict[bool]], words: str, facts: FactSet) -> Iterator[str]:
-    for claim in facts.volume_claims.known:
-        verdict = judge(find_backups(facts), claim)
-        if claim.holds_own_data and isinstance(verdict, Shown) and not verdict.value:
-            yield f"{words}: {_name(claim)}"
+    own = (claim for claim in facts.volume_claims.known if claim.holds_own_data)
+    verdicts = [(claim, judge(find_backups(facts), claim)) for claim in own]
+    yield from (f"{words}: {_name(claim)}" for claim, each in verdicts if isinstance(each, Shown) and not each.value)
+    yield from (f"Not known: {_name(claim)}" for claim, each in verdicts if isinstance(each, NotKnown))
 
 
 def _name(subject: Namespaced) -> str:
@@ -73,10 +73,11 @@ def _list_outages(objective: Objective, window: str, facts: FactSet) -> Iterator
 
 
 def _list_failing(facts: FactSet) -> Iterator[str]:
-    """Yield the workloads outside of applications first, since an application may fail for lack of DNS.
+    """Yield dead nodes and the workloads outside of applications first, since the rest may follow from those.
 
     What the site only counts is only counted here too.
     """
+    yield from _list_nodes_down(facts)
     others = describe_other_failures(facts)
     for workload in others.named:
         place = "/".join(filter(None, (workload.namespace, workload.name)))
@@ -84,16 +85,16 @@ def _list_failing(facts: FactSet) -> Iterator[str]:
     if others.unnamed:
         yield f"Failing: {count(others.unnamed, 'unnamed workload')}"
     failing = [each for each in list_with_apart(facts) if each.health in ("Degraded", "Missing", "Progressing")]
-    for application in failing:
-        if not application.is_hidden:
-            state = describe_condition(application, facts.observed_at, has_git=False)
-            yield f"{state.word}: {application.name}"
+    named = (each for each in failing if not each.is_hidden)
+    states = {each: describe_condition(each, facts.observed_at, has_git=False) for each in named}
+    for application in sorted(states, key=lambda each: states[each].tone != "bad"):
+        yield f"{states[application].word}: {application.name}"
     if hidden := sum(application.is_hidden for application in failing):
         yield f"Not healthy: {count(hidden, 'hidden application')}"
 
 
 def _list_nodes_down(facts: FactSet) -> Iterator[str]:
-    return (f"Not ready: {name}" for name in sorted(list_nodes_down(facts)))
+    return (f"Not ready: node {name}" for name in sorted(list_nodes_down(facts)))
 
 
 def _list_on_internet(facts: FactSet) -> Iterator[str]:
