@@ -90,7 +90,7 @@ def test_a_failing_workload_is_named_and_changes_no_total(name, objects):
     assert measured["applications.degraded"].value == 1
     assert measured["applications.healthy"].text == "1 while 1 other workload fails"
     (all_healthy,) = check_claims(Ledger((ALL_HEALTHY,)), measured)
-    assert (all_healthy.outcome, all_healthy.taken.total.value) == ("fails", 2)
+    assert (all_healthy.outcome, all_healthy.taken.text) == ("fails", "1 of 2 (with 1 that isn't an application)")
 
 
 @pytest.mark.parametrize(

@@ -113,9 +113,8 @@ def cover_failures(part: Measurement, failures: Measurement) -> Measurement:
         return part
     words = trn("(with {count} that isn't an application)", "(with {count} that aren't applications)", outside)
     whole = replace(total, value=total.value + outside)
-    if part.scope != failures.scope:  # the part's own words already say that other workloads fail
-        return replace(part, total=whole)
-    return replace(part, total=whole, qualifier=f"{part.qualifier} {words}".strip())
+    scope = part.scope if part.scope == failures.scope else ""  # its own words on other workloads would repeat these
+    return replace(part, total=whole, qualifier=f"{part.qualifier} {words}".strip(), scope=scope)
 
 
 def _as_ceiling(part: Measurement, ceiling: float) -> Measurement:

@@ -22,6 +22,7 @@ from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import evidence_of, format_target, is_unavailable, word_verdict
 from kubefolio.rendering.last_miss import describe_last_miss
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
+from kubefolio.rendering.pages.other_workloads import describe_other_failures
 from kubefolio.rendering.portfolio.profile import Profile, Target
 from kubefolio.rendering.portfolio.projects import FindPage, ProjectPage, Status, read_status
 from kubefolio.support.frozen import frozen
@@ -136,6 +137,9 @@ def _explain(page_data: PageData, taken: Measurement, *, expects_all: bool) -> t
         # What isn't managed through Git is part of the audit.
         missed = unmanaged if isinstance(unmanaged, int) and page_data.site.shows_audit else 0
         return _link_to_missed(page_data, missed, f"{page_data.root}{DELIVERY}")
+    if id_ == "applications.degraded" and isinstance(taken.value, int) and taken.value and not taken.measure.is_owners:
+        words = tr("See what fails") if page_data.site.places.has(APPLICATIONS) else ""
+        return words, f"{page_data.root}{APPLICATIONS}"
     total = taken.total
     if expects_all and total and isinstance(taken.value, int):  # such as "all nodes are ready"
         missed = max(0, total.value - taken.value) if isinstance(total.value, int) and not taken.gap else 0
@@ -171,8 +175,9 @@ def _find_list(page_data: PageData, taken: Measurement, missed: int) -> str:
         return f"{page_data.root}{ARCHITECTURE}"
     active = [application for application in page_data.conditions if not is_switched_off(application)]
     compared = (*page_data.conditions, *page_data.apart)
+    unhealthy = sum(application.health != "Healthy" for application in (*active, *page_data.apart))
     listed = {
-        "applications.healthy": sum(application.health != "Healthy" for application in (*active, *page_data.apart)),
+        "applications.healthy": unhealthy + len(describe_other_failures(page_data.facts).named),
         "applications.synced": sum(application.sync not in ("", "Synced") for application in compared),
     }
     return f"{page_data.root}{APPLICATIONS}" if listed.get(id_, 0) >= missed else ""
