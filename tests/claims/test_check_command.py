@@ -272,6 +272,20 @@ def test_missing_generated_pages_are_reported(site: Path) -> None:
     result = check("", "out")
     assert result.exit_code == 1
     assert "✗ out/applications/ai-chat/index.html: should be in the site (missing-page)" in result.stdout
+    assert "kubefolio build" in result.stdout
+
+
+@pytest.mark.slow
+def test_a_site_from_before_the_owners_last_choice_is_not_called_clean() -> None:
+    Path("docs").mkdir(exist_ok=True)
+    Path("docs/index.md").write_text("# Home\n")
+    assert CliRunner().invoke(main, ["build"]).exit_code == 0
+    assert "nothing private found" in check("").stdout
+
+    Path("public.yml").write_text("names: {hide: [zorblat]}\n")
+    output = check("").stdout
+    assert "built before public.yml last changed" in output
+    assert "nothing private found" not in output
 
 
 def test_the_private_edition_is_not_scanned(site: Path) -> None:

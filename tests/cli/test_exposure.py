@@ -48,7 +48,7 @@ def test_doctor_offers_the_empty_list_if_there_is_no_way_in():
 
 
 def test_doctor_offers_the_empty_list_to_an_owner_who_has_only_named_private_entries():
-    (finding,) = examine_exposure(cluster(*HIDDEN, network=["class/traefik"]), "")
+    (finding,) = examine_exposure(cluster(TUNNEL, TRAEFIK, *BLOG, network=["class/traefik"]), "")
     assert "internet: []" in finding.text
 
 

@@ -29,9 +29,11 @@ from kubefolio.config.project import Project, load_project
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor
 from kubefolio.pipeline.rules import qualify_scan
+from kubefolio.privacy.decisions import FILE as DECISIONS_FILE
 from kubefolio.privacy.decoding import list_pages
 from kubefolio.privacy.gate import SHOWN, Report
 from kubefolio.privacy.known import ORDER
+from kubefolio.publish.seal import SEAL
 from kubefolio.support.front_matter import find_front_mistakes
 from kubefolio.support.problems import Problem, Severity
 
@@ -159,11 +161,22 @@ def _scan_built_site(site: OwnSite, folder: Path) -> Iterator[ResultLine]:
         report = site.build.scan(folder, required_paths)
     if report.total:
         yield from _describe_leaks(report, folder)
+    elif _is_older_than_choices(site, folder):
+        text = f"{folder} was built before {DECISIONS_FILE} last changed, so it may show what you've hidden since"
+        yield ResultLine("warning", text, "Site", next="kubefolio build")
     else:
         yield _describe_clean_scan(site, folder)
     for exemption in report.unused:  # entries of the `exempt` option that matched nothing
         text = f"exempt: the exception for {exemption.file} ({exemption.kind}) is no longer needed. Remove it"
         yield ResultLine("warning", text, "Site", str(CONFIG))
+
+
+def _is_older_than_choices(site: OwnSite, folder: Path) -> bool:
+    """Return whether the owner has chosen anew since the build. The scan misses a hidden application under an alias."""
+    seal = folder / SEAL
+    choices = site.project.folder / DECISIONS_FILE
+    # A site for nginx has times of modification that follow from its content.
+    return seal.exists() and choices.exists() and seal.stat().st_ctime < choices.stat().st_mtime
 
 
 def _list_required_paths(site: OwnSite, folder: Path) -> list[str]:
@@ -200,6 +213,8 @@ def _describe_leaks(report: Report, folder: Path) -> Iterator[ResultLine]:
         file = leak.place.file if leak.sources else f"{folder}/{leak.file}"
         can_be_published = leak.can_be_accepted or leak.kind in ORDER  # those kinds are addresses, hosts and the like
         command = "kubefolio review --all  # to publish it" if can_be_published else ""
+        if leak.kind == "missing-page":  # as after the cluster has gained an application
+            command = "kubefolio build"
         yield ResultLine("error", text, "Site", file, leak.place.line, next=command)
     if report.total > SHOWN:
         yield ResultLine("error", count(report.total - SHOWN, "more private value"), "Site")
