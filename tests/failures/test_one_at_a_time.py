@@ -48,7 +48,7 @@ MORE_IS_BETTER = re.compile(
 LESS_IS_BETTER = re.compile(r"applications\.(degraded|internet)|failure\..*|gitops\.unmanaged")
 TROUBLE = re.compile(
     r"(?i)kf-state--(bad|warn)|fail|not ready|is down|already down|expired"
-    r"|isn't available|not compared|lost|not complete|no backup"
+    r"|isn't available|not compared|lost|not complete|no (off-cluster )?backup"
 )
 
 

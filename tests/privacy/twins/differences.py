@@ -38,6 +38,12 @@ def _rename_nodes(lab):
     return lab, replace(lab, nodes=tuple(map(find_namesake, lab.nodes, patterns, strict=False)))
 
 
+def _use_another(lab):
+    """Vary what the hidden application uses. Both work, or the forecast's totals would count it as affected."""
+    working = lab.change("public", is_crashing=False).change("database", is_crashing=False)
+    return _hidden(uses="snaps.snaps")(working)
+
+
 _DETAILS = {"time_zone": "Europe/Madrid", "certified_host": f"one.{DOMAIN}"}
 _OTHER_DETAILS = {
     "time_zone": "Asia/Tokyo",
@@ -76,7 +82,7 @@ OF_HIDDEN = {
     "volume in a shared namespace": _neighbour({"claim": "archive"}, claim="series"),
     "NFS server": _hidden(nfs_server="nas-c.lan"),
     "sync wave": _hidden({"wave": -5}, wave=9),
-    "dependency": _hidden(uses="snaps.snaps"),
+    "dependency": _use_another,
     "commit messages": _hidden(subject="Seed more torrents"),
     "README": _hidden(readme="It downloads films."),
     "alert": _hidden(alert="TorrentsStalled"),
