@@ -39,9 +39,10 @@ def _rename_nodes(lab):
 
 
 def _use_another(lab):
-    """Vary what the hidden application uses. Both work, or the forecast's totals would count it as affected."""
-    working = lab.change("public", is_crashing=False).change("database", is_crashing=False)
-    return _hidden(uses="snaps.snaps")(working)
+    """Vary what the hidden application uses. The forecast's totals count it, so both have to fail together."""
+    database = lab.apps["database"]
+    together = lab.change("public", is_crashing=database.is_crashing, node=database.node, replicas=database.replicas)
+    return _hidden(uses="snaps.snaps")(together)
 
 
 _DETAILS = {"time_zone": "Europe/Madrid", "certified_host": f"one.{DOMAIN}"}

@@ -280,7 +280,7 @@ def _keep_copies(app, part, stage):
     window = {"firstRecoverabilityPoint": f"2026-01-01T00:{len(app.store):02}:00Z"}
     cnpg = "postgresql.cnpg.io/v1"
     database = {"instances": 2, "backup": {"barmanObjectStore": barman}}
-    yield thing(cnpg, "Cluster", database, currentPrimary=f"{app.name}-{app.primary}")
+    yield thing(cnpg, "Cluster", database, readyInstances=2, currentPrimary=f"{app.name}-{app.primary}")
     yield thing(cnpg, "Backup", {"cluster": {"name": app.name}}, phase="completed", stoppedAt=time, **barman)
     yield thing(
         "barmancloud.cnpg.io/v1", "ObjectStore", {"configuration": barman}, serverRecoveryWindow={app.name: window}
