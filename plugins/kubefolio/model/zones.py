@@ -95,5 +95,6 @@ def _locate_in_git(facts: FactSet) -> FactSet:
     is_located = facts.edition == "public" and not any(application.network for application in applications)
     if is_located or not applications:
         return facts
-    located = tuple(locate_applications(facts, survey_of(facts)))
+    with collect_origins():  # a Gateway that Git may lack is no reason to doubt the number of applications
+        located = tuple(locate_applications(facts, survey_of(facts)))
     return structs.replace(facts, declared_applications=Reading(located, facts.declared_applications.origin))

@@ -7,6 +7,7 @@ from kubefolio.collect.read import read_live
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import decode_snapshot, encode_snapshot
+from kubefolio.measures import measure_all
 from kubefolio.model.applications import applications
 from kubefolio.model.zones import state_exposure
 from kubefolio.sources.gitops.files.settings import GitopsSettings
@@ -95,6 +96,13 @@ def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
     edge["spec"]["infrastructure"] = {"parametersRef": {"kind": "EnvoyProxy", "name": "lan"}}
     proxy = thing("gateway.envoyproxy.io/v1alpha1", "EnvoyProxy", "edge/lan", asked)
     assert shop(answered(read_folder(tmp_path, edge, proxy, route()))).zone == "network"
+
+
+def test_an_open_question_about_a_gateway_leaves_the_number_of_applications_exact(tmp_path):
+    edge = gateway()
+    edge["spec"]["addresses"] = [{"value": HOME}]
+    total = measure_all(read_folder(tmp_path, edge, route()))["applications.total"]
+    assert total.gap is None
 
 
 @pytest.mark.comparison
