@@ -39,6 +39,9 @@ def test_doctor_leads_to_the_second_release_and_stops_a_route_from_the_internet(
     }
     with (git.folder(REPOSITORY) / "deploy/private/values.yaml").open("a") as values:
         yaml.safe_dump(route, values)
+    assert "Say what's public with the 'exposure' option" in owner("kubefolio doctor --deploy")
+    config = git.folder(REPOSITORY) / "mkdocs.yml"
+    config.write_text(re.sub(r"(?m)^( +)sources:", r"\1exposure: {internet: []}\n\g<0>", config.read_text(), count=1))
     assert "git push" in owner("kubefolio doctor --deploy")
     cluster.assign_address("traefik", "traefik", "203.0.113.10")
     said = owner("kubefolio doctor --deploy")

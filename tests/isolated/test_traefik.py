@@ -153,7 +153,8 @@ def find_zone(requests, let_in):
 
 @pytest.mark.parametrize(
     "seeds",
-    [range(4), pytest.param(range(100, 150), marks=[pytest.mark.nightly, pytest.mark.timeout(3600)])],
+    # Two with a file provider, and two without.
+    [(0, 1, 6, 9), pytest.param(range(100, 150), marks=[pytest.mark.nightly, pytest.mark.timeout(3600)])],
     ids=["40", "500"],
 )
 def test_no_verdict_is_false_and_nine_of_ten_are_known(cluster, pods, seeds, tmp_path):
@@ -185,8 +186,8 @@ def compare(setup, facts, arrived, anonymous, zones):
             expected = find_zone({request for request in arrived if request.name == name}, let_in)
             zone = by_name[name].zone
             reason = getattr(by_name[name].exposure, "reason", None)
-            if reason not in (UNREAD_UPSTREAMS, BEHIND_PRIVATE_PROXY):  # only the owner can settle those
-                zones[zone] += 1
+            is_for_owner = reason in (UNREAD_UPSTREAMS, BEHIND_PRIVATE_PROXY)  # what the file provider leads to
+            zones["for the owner to settle" if is_for_owner else zone] += 1
             if zone not in (expected, "unknown") and not is_rightly_dead(by_name[name], arrived):
                 yield f"{setup.instances[0]} {name}, {owner}: {zone}, but Traefik says {expected}"
     for application in applications(facts):

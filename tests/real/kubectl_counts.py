@@ -125,9 +125,15 @@ def count_workloads(listed: Listed) -> dict[str, float]:
     }
 
 
+def _is_down(node: dict[str, Any]) -> bool:
+    return any(each["type"] == "Ready" and each["status"] != "True" for each in node["status"].get("conditions", ()))
+
+
 def count_pods(listed: Listed) -> dict[str, float]:
     pods = listed.of("pods")
-    phases = [pod["status"]["phase"] for pod in pods]
+    down = {node["metadata"]["name"] for node in listed.of("nodes") if _is_down(node)}
+    is_out_of_date = [pod["status"]["phase"] == "Running" and pod["spec"].get("nodeName") in down for pod in pods]
+    phases = [pod["status"]["phase"] for pod, is_old in zip(pods, is_out_of_date, strict=True) if not is_old]
     restarts = [c["restartCount"] for pod in pods for c in pod["status"].get("containerStatuses", [])]
     by_phase = {f"pods.{phase.lower()}": phases.count(phase) for phase in ("Running", "Pending", "Failed")}
     return {"pods.total": len(pods), "pods.restarts": sum(restarts), **by_phase}

@@ -131,6 +131,12 @@ AROUND: tuple[Manifest, ...] = (
             ],
         },
     },
+    {
+        "apiVersion": "monitoring.coreos.com/v1",
+        "kind": "Prometheus",
+        "metadata": {"name": "main", "namespace": "gateway"},
+        "spec": {f"{kind}Monitor{part}Selector": {} for kind in ("service", "pod") for part in ("", "Namespace")},
+    },
 )
 """Other objects in the cluster."""
 
