@@ -344,7 +344,7 @@ def test_such_a_namespace_keeps_its_alias_if_a_word_of_it_is_a_hidden_namespace(
 @pytest.mark.parametrize("answer", ["alias", "hide"])
 @pytest.mark.parametrize("namespace", ["acme", "acme-corp", "acme2"])
 @pytest.mark.parametrize("form", ["{}", "data-{}-0"])
-@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("qbittorrent", "alias")])
+@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("jellyfin", "alias")])
 @pytest.mark.parametrize("is_git", [False, True])
 def test_a_private_object_stays_so_if_its_name_has_an_undecided_one_in_it(
     *, answer, namespace, form, word, objects, is_git, tmp_path
@@ -367,7 +367,7 @@ def mounting(place, claim):
 
 @pytest.mark.parametrize("answer", ["alias", "hide"])
 @pytest.mark.parametrize("part", ["acme", "acme-corp", "talos-01", "smith"])
-@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("qbittorrent", "alias")])
+@pytest.mark.parametrize(("word", "objects"), [("divorce", "publish"), ("jellyfin", "alias")])
 @pytest.mark.parametrize(
     "write_manifest",
     [

@@ -122,10 +122,12 @@ def test_a_drained_node_is_uncordoned_instead_of_buying_hardware():
     assert list_changes(public(facts, gaps="publish", nodes="publish")) == ["Uncordon shed"]
 
 
-@pytest.mark.parametrize("state", [{"ready": "False"}, {"memory": "1Gi"}])
-def test_a_cordon_that_cannot_be_lifted_to_any_effect_is_still_named_before_hardware(state):
+@pytest.mark.parametrize(
+    ("state", "named"), [({"ready": "False"}, "Bring back shed"), ({"memory": "1Gi"}, "Cordoned: shed")]
+)
+def test_a_cordon_that_cannot_be_lifted_to_any_effect_is_still_named_before_hardware(state, named):
     first, second, *_ = list_changes(cluster(*FULL, node("shed", cordoned=True, **state)))
-    assert first == "Cordoned: shed"
+    assert first == named
     assert second.startswith("Add or free")
     assert "ordon" not in read_advice(cluster(*FULL, node("shed", **state)))
 

@@ -117,8 +117,8 @@ def describe_advice(facts: FactSet) -> AdviceList | None:
 
 
 def _list_cordons(facts: FactSet, steps: Iterable[Step]) -> Iterator[AdviceRow]:
-    """Yield a row for the nodes that are still cordoned after some steps, such as one that's down for an upgrade."""
-    cordoned = {node.name for node in seen(facts.nodes) if not node.schedulable}
+    """Yield a row for the nodes that are still cordoned after some steps. A dead one has its own row."""
+    cordoned = {node.name for node in seen(facts.nodes) if not (node.schedulable or node.is_down)}
     cordoned -= {node for step in steps if step.remedy.kind == "uncordon" for node in step.remedy.nodes}
     if cordoned:
         change = tr("Cordoned: {nodes}", nodes=", ".join(sorted(cordoned)))
