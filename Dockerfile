@@ -1,6 +1,7 @@
 # Two images from one file:
-#   docker build --target site --build-arg SNAPSHOT=snapshot.json -t portfolio .      the site, built from a snapshot
+#   docker build --target site --build-arg SNAPSHOT=snapshot.age -t portfolio .       the site, built from a snapshot
 #   docker build --target builder -t portfolio-builder .                              what builds it in the cluster
+# An encrypted snapshot also needs its key: --secret id=alias-key,env=KUBEFOLIO_ALIAS_KEY
 # Without SNAPSHOT the site shows the built-in example. 'make pin-images' looks the digests up again.
 ARG PYTHON_IMAGE=docker.io/library/python:3.15-slim@sha256:65a65fc7b30b06cb6df4930fd4650697cb23f4c2698ab81fc87e4b031bc36928
 ARG NGINX_IMAGE=docker.io/nginx/nginx-unprivileged:1.30-alpine
@@ -58,7 +59,8 @@ ARG EDITION=public
 ARG SITE_URL=http://127.0.0.1:8080/
 ENV KUBEFOLIO_FROM=${SNAPSHOT} KUBEFOLIO_EDITION=${EDITION} SITE_URL=${SITE_URL}
 # Strict, with the gate: what must not be published ends the build here.
-RUN kubefolio build --into /srv/kubefolio
+RUN --mount=type=secret,id=alias-key \
+  KUBEFOLIO_ALIAS_KEY_FILE=/run/secrets/alias-key kubefolio build --into /srv/kubefolio
 
 # A configuration that nginx refuses stops the build. Its access log is /dev/stdout, which this user may not open in CI.
 # hadolint ignore=DL3006

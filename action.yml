@@ -5,7 +5,7 @@ inputs:
     description: "check; readme, to fail if its tables are out of date; or diff in a GitOps repository"
     default: check
   arguments:
-    description: "What follows the command, as in --strict --from snapshot.json"
+    description: "What follows the command, as in --strict --from snapshot.age"
     default: ""
   folder:
     description: "The folder of mkdocs.yml, or of the GitOps repository"

@@ -116,6 +116,7 @@ def build_options() -> Schema:
     sources = schemas["SourcesSettings"]["properties"]
     del options["public"]  # it's in public.yml
     del options["presumed"]
+    del options["site_folder"]
     del options["cluster_names"]
     for name in SHORT_FORM:
         sources[name]["anyOf"].append({"type": "string"})

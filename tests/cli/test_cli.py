@@ -153,6 +153,9 @@ def test_a_snapshot_is_public_by_default(folder: Path) -> None:
     write_snapshot(scenario("healthy"), folder / "all.json")
     result = run("snapshot", "--from", "all.json")
     assert result.exit_code == 0, result.output
+    assert [file.name for file in folder.glob("snapshot.*")] == ["snapshot.age"]
+    assert (folder / "snapshot.age").stat().st_mode & 0o777 == 0o644
+    assert run("snapshot", "--from", "all.json", "snapshot.json").exit_code == 0
     assert (folder / "snapshot.json").stat().st_mode & 0o777 == 0o644
     assert "node-1" not in (folder / "snapshot.json").read_text("utf-8")
     write_repository(folder / "repo")

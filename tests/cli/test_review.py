@@ -180,7 +180,7 @@ def test_another_alias_key_and_a_public_snapshot_are_errors(folder: Path, monkey
     write_snapshot(facts("acme-interview"), folder / "private.json")
     type_in("h\n", "\n", "\n")
     monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", "a key of another computer")
-    assert "This computer has another alias key, so 1 private name in public.yml can't be found" in run("review").output
+    assert "this computer has another alias key than public.yml was made with" in run("review").output
     write_snapshot(public(facts("blog")), folder / "public.json")
     assert "only has aliases" in run("review", "--from", "public.json").output
 

@@ -9,7 +9,6 @@ import subprocess
 import sys
 from contextlib import suppress
 from itertools import takewhile
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -110,13 +109,10 @@ def test_a_private_build_names_the_preview_during_an_outage(tmp_path, monkeypatc
     assert "kubefolio snapshot" not in output
 
 
-def test_the_remedy_for_absent_private_values_works(tmp_path, monkeypatch):
+def test_a_site_that_names_no_file_for_its_private_values_is_built(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    write_site(tmp_path, private_values="words.txt")
-    command = ["build", "--markdown", "pages"]
-    remedy = CliRunner().invoke(main, command).output.rpartition("private_values: ")[2].partition("  #")[0]
-    Path("mkdocs.yml").write_text(Path("mkdocs.yml").read_text("utf-8").replace('"words.txt"', remedy), "utf-8")
-    assert CliRunner().invoke(main, command).exit_code == 0
+    write_site(tmp_path, private_values="/dev/null")
+    assert CliRunner().invoke(main, ["build", "--markdown", "pages"]).exit_code == 0
 
 
 @pytest.mark.parametrize(("names", "lines"), [("aaaaa", 5), ("abc", 3), ("abcde", 1)])

@@ -352,7 +352,7 @@ def test_gh_deploy_keeps_the_site_that_is_online_unless_a_snapshot_stands_in(tmp
 
     page = deploy(0)
     assert "zebrabank" in page
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     for refused in ("/v1/", "/"):
         home.refused = refused
         assert deploy(1) == page

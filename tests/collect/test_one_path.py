@@ -35,7 +35,7 @@ def run(command, options):
 
 
 def has_result():
-    return Path("site/index.html").exists() or Path("snapshot.json").exists()
+    return Path("site/index.html").exists() or Path("snapshot.age").exists()
 
 
 @pytest.mark.parametrize("command", COMMANDS)
@@ -87,6 +87,6 @@ def test_a_build_names_the_owners_files_by_their_short_paths():
 def test_converting_a_snapshot_adds_no_kinds_to_it():
     write_snapshot(namespaces("zebra"), Path("lab.json"))
     Path("docs/index.md").write_text("[3](measure:kinds.widgets.example.com.total) widgets\n")
-    result = run(["snapshot"], {"snapshot": "lab.json", "kinds": ["widgets.example.com"]})
+    result = run(["snapshot", "snapshot.json"], {"snapshot": "lab.json", "kinds": ["widgets.example.com"]})
     assert result.exit_code == 0
     assert "widgets" not in result.output + Path("snapshot.json").read_text()

@@ -157,7 +157,9 @@ def test_hidden_traffic_is_in_no_chart_and_not_in_git():
 def test_a_computer_with_another_key_records_nothing_and_says_what_to_copy(command):
     Path("public.yml").write_text(f"{NAMES}key: bcdfghj\n")
     before = HISTORY.read_bytes()
-    assert "alias-key from the other one" in " ".join(run(command).split())
+    said = run(command, code=2 if command == "snapshot" else 0)
+    assert "alias key" in said
+    assert "your copy" in " ".join(said.split())
     assert HISTORY.read_bytes() == before
 
 
@@ -167,8 +169,8 @@ def test_a_build_without_a_cluster_suggests_a_snapshot():
     Path("mkdocs.yml").write_text(
         Path("mkdocs.yml").read_text().replace('"dump": "dump.json"', '"kubeconfig": "empty"')
     )
-    assert "--from snapshot.json" in " ".join(run("build", code=1).split())
-    assert "--from snapshot.json" in " ".join(run("check", code=3).split())
+    assert "--from snapshot.age" in " ".join(run("build", code=1).split())
+    assert "--from snapshot.age" in " ".join(run("check", code=3).split())
 
 
 def test_a_comment_has_the_share_of_passed_checks_only_if_the_audit_is_public():

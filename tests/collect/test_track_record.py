@@ -475,7 +475,7 @@ def test_what_public_yml_keeps_private_is_in_no_file_and_can_return(decisions, p
     commit("2026-01-05", moonshot=None)
     make_past()
     Path("public.yml").write_text(decisions)
-    run("snapshot")
+    run("snapshot", "snapshot.json")
     stored = Path("snapshot.json").read_text() + Path("history.jsonl").read_text()
     samples = "".join(re.findall(r'"track_record":.*', stored))
     for name, word in {"MetalLB": "metallb", "HashiCorp Vault": "vault", "Cilium": "cilium"}.items():
@@ -508,7 +508,7 @@ def test_a_name_that_becomes_private_leaves_the_earlier_lines_of_the_history():
 
 def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
     make_past()
-    run("snapshot")
+    run("snapshot", "snapshot.json")
     shutil.rmtree("../repo")
     run("build", "--from", "snapshot.json")
     text = read_text("site/index.html")
@@ -520,7 +520,7 @@ def test_the_block_and_the_skills_are_built_from_a_snapshot_without_git():
 def test_a_site_without_the_block_reads_no_past_and_a_later_block_says_what_to_do():
     make_past()
     Path("docs/index.md").write_text(PAGE.replace(BLOCK, ""))
-    run("snapshot")
+    run("snapshot", "snapshot.json")
     assert "track_record" not in Path("snapshot.json").read_text() + Path("history.jsonl").read_text()
     Path("docs/index.md").write_text(PAGE)
     assert "the snapshot has none. Save it again" in run("build", "--from", "snapshot.json")

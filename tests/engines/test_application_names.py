@@ -155,7 +155,7 @@ def test_what_builds_on_the_laptop_builds_in_ci_and_in_the_pod(seed, engine, tmp
     monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
     with serving_site(tmp_path / "site", apps, engine, seed) as site:
         site.succeed("review", "--yes")
-        logs = [site.succeed("build", "--into", str(tmp_path / "pod")), site.succeed("snapshot")]
+        logs = [site.succeed("build", "--into", str(tmp_path / "pod")), site.succeed("snapshot", "snapshot.json")]
         logs.append(site.succeed("build", "-d", str(tmp_path / "laptop")))
         assert "has a name" not in site.succeed("check")
     logs.append(site.succeed("build", "--from", "snapshot.json", "-d", str(tmp_path / "ci")))
@@ -288,7 +288,7 @@ def test_a_log_names_no_private_application_and_only_real_names_show_that_one_is
     write_cluster(tmp_path / "private.json", [App("media", "quizzard", "1.1"), App("cellar", "jellyfin", "2.2")])
     site.write("public.yml", "audit: hide\nnames: {others: publish, alias: [media-quizzard], hide: [cellar]}\n")
     site.write("docs/index.md", "# Home\n\n[a](app:tools/quizzard) [b](app:tools/jellyfin) [c](app:jelyfin)\n")
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
 
     built = site.run("build", "--from", source)
 
@@ -323,7 +323,7 @@ def test_an_exemption_takes_the_same_spellings(entry, exempt):
 def build_three_ways(site, monkeypatch):
     """Yield the log and the files of a build from real names, and from the snapshot with and without the key."""
     monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     for source, has_key in (("private.json", True), ("snapshot.json", True), ("snapshot.json", False)):
         if not has_key:
             monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY")
@@ -398,7 +398,7 @@ def test_check_does_not_pass_a_claim_whose_application_only_the_key_finds(tmp_pa
     claim = "- {id: ID, says: it runs, measure: version@ID, expect: '~ 1.1'}\n"
     site.write("claims.yml", claim.replace("ID", "quizzard") + claim.replace("ID", "wiki"))
     monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", KEY.decode())
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     assert "1 passed, 1 without a verdict" in site.succeed("check", "--from", "snapshot.json")
     monkeypatch.delenv("KUBEFOLIO_ALIAS_KEY")
 

@@ -65,7 +65,7 @@ def test_a_build_from_a_public_snapshot_cannot_tell(tmp_path):
     site = make_site(tmp_path)
     write_pages(site, "zebrabank")
     write_pages(site, "wombat")
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     assert "that's gone" not in " ".join(site.succeed("build", "--from", str(tmp_path / "snapshot.json")).split())
 
 

@@ -53,7 +53,7 @@ def test_only_the_private_site_has_the_links(tmp_path, sources):
     site.write("infra/gitea/all.yaml", dump_documents([workload]))
     site.succeed("build", "--no-strict")
     site.succeed("snapshot")
-    assert (tmp_path / "snapshot.json").exists()
+    assert (tmp_path / "snapshot.age").exists()
     assert [path.name for path, data in site.read_all().items() if b"zorblat" in data] == ["all.yaml"]
     site.succeed("build", "--no-strict", "--private")
     assert f'href="{url}"' in html.unescape(site.read("site-private/applications/gitea/index.html"))

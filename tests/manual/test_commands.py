@@ -44,7 +44,8 @@ def test_git_contacts_no_server_even_with_a_cleared_environment(computer):
 def test_an_encrypted_snapshot_gives_the_live_site_and_a_new_key_the_same_history(computer, tmp_path):
     shell = computer.copy_to(tmp_path / "home")
     history = shell.folder / "history.jsonl"
-    shell.succeed("kubefolio review --yes; kubefolio snapshot; git add .; git commit -m plain; kubefolio snapshot")
+    shell.succeed("kubefolio review --yes; kubefolio snapshot snapshot.json")
+    shell.succeed("git add .; git commit -m plain; kubefolio snapshot")
     assert "scorecard." in history.read_text("utf-8")
     shell.succeed("kubefolio init --encrypt")
     assert "scorecard." not in history.read_text("utf-8")

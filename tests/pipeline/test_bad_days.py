@@ -159,7 +159,7 @@ class _BadDays(RuleBasedStateMachine):
         chance.choice([self.snapshot, self.build, self.build_from_snapshot, self.review, self.diff])()
 
     def snapshot(self):
-        self.run("snapshot", replaces=(SNAPSHOT, HISTORY))
+        self.run("snapshot", "snapshot.json", replaces=(SNAPSHOT, HISTORY))
         self.age_history()
 
     def age_history(self):

@@ -256,7 +256,7 @@ def test_gh_deploy_needs_the_loss_accepted_once_also_without_a_record(site, lab)
 
 
 def test_a_new_pod_takes_the_owners_fallback(site, lab):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     site.configure(sources=lab.sources, only=["applications"], snapshot="snapshot.json")
     lab.refused, lab.status = MISHAPS["the API is down"]
     outcome = _Way("pod", site).publish()
@@ -290,7 +290,7 @@ def test_a_snapshot_that_is_newer_than_the_memory_may_have_other_names(site):
     preview()
     with pytest.MonkeyPatch.context() as elsewhere:
         elsewhere.setenv("CI", "true")
-        site.succeed("snapshot")
+        site.succeed("snapshot", "snapshot.json")
     assert "only some of the cluster's names" in site.succeed("build", "--from", "snapshot.json")
     shutil.rmtree("site")
     assert "only some of the cluster's names" in site.succeed("check", "--from", "snapshot.json")
@@ -324,7 +324,7 @@ def test_check_fails_at_a_mistake_in_the_settings(site):
 
 @pytest.mark.parametrize("status", [401, 403])
 def test_check_is_unverified_while_one_of_two_clusters_gives_nothing(site, lab, status):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     site.configure(clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "snapshot.json"}})
     lab.refused, lab.status = "/v1", status
     output = site.refuse("check", code=3)
@@ -333,7 +333,7 @@ def test_check_is_unverified_while_one_of_two_clusters_gives_nothing(site, lab, 
 
 
 def test_one_of_two_clusters_is_not_all_that_the_site_may_name(site, lab):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     lab.uid = "second"
     site.configure(clusters={"home": {"sources": lab.sources}, "edge": {"snapshot": "snapshot.json"}})
     site.succeed("build")

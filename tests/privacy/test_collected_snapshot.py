@@ -97,7 +97,7 @@ def test_the_committed_history_gets_nothing_from_the_collector():
 def test_a_collector_with_another_key_pushes_nothing(monkeypatch):
     run("snapshot", "snapshot.age", day=0)
     monkeypatch.setenv(VARIABLE, OTHER_KEY)
-    assert "another alias key" in collect(1, code=3)
+    assert "another alias key" in collect(1, code=2)
     assert not Path("../volume/snapshot.age").exists()
 
 

@@ -80,12 +80,12 @@ def test_a_key_has_the_same_identity_in_every_release():
     assert derive_identity(KEY.encode()).endswith("RE77HZ9YJVLXAQG730VA")
 
 
-def test_the_file_has_the_public_snapshot_and_the_names_but_no_private_value(saved):
+def test_the_file_has_the_public_snapshot_and_the_names_and_private_values(saved):
     text = decrypt(Path("snapshot.age").read_bytes(), KEY.encode(), "").decode()
     contents = json.loads(text)
     assert {known["value"] for known in contents["names"]["private"]} >= set(NAMES)
     assert [name for name in NAMES if name in json.dumps(contents["snapshot"])] == []
-    assert PASSWORD not in text
+    assert (contents["format"], contents["private_values"]) == (2, [PASSWORD])
     assert api.read_snapshot("snapshot.age").edition == "public"
     assert "never has private data" in saved.refuse("snapshot", "--private", "all.age", code=2)
 
@@ -117,7 +117,7 @@ def test_a_new_workflow_builds_in_a_clone_and_stops_at_each_private_name(site, t
 @pytest.mark.parametrize(
     ("key", "length", "remedy"),
     [
-        ("", None, f"Set the secret {VARIABLE}"),
+        ("", None, VARIABLE),
         (OTHER_KEY, None, "another alias key"),
         (KEY, -9, "Restore it"),
         (KEY, 0, "Restore it"),
@@ -137,16 +137,24 @@ def test_a_file_that_cannot_be_opened_gets_its_remedy_and_stays(saved, monkeypat
 @pytest.mark.parametrize("key", ["a" * 16, "a" * 64, "my cluster is on a shelf"])
 def test_a_weak_key_encrypts_nothing(site, monkeypatch, key):
     monkeypatch.setenv(VARIABLE, key)
-    assert "review --old-key" in site.refuse("snapshot", "snapshot.age", code=2)
+    site.write("public.yml", yaml.safe_dump({"key": Aliases(key.encode(), {}).identify_key()}))
+    refusal = site.refuse("snapshot", code=2)
+    assert "too weak" in refusal
+    assert "review --old-key" in refusal
+    Path("../old").write_text(key)
+    monkeypatch.delenv(VARIABLE)
+    site.succeed("review", "--old-key", "../old")
+    site.succeed("snapshot")
+    site.succeed("build", "--from", "snapshot.age")
 
 
 def test_a_plain_snapshot_cannot_be_encrypted_without_the_names(site):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     assert "lacks the names" in site.refuse("snapshot", "--from", "snapshot.json", "snapshot.age", code=2)
 
 
 def test_a_plain_site_stays_plain_until_one_step_moves_it_and_diff_reads_both(site):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     commit()
     site.succeed("init", "--deploy", "pages")
     assert "--from snapshot.json" in site.read(".github/workflows/site.yml")
@@ -252,7 +260,7 @@ def test_the_hook_is_only_offered_and_replaces_none(site):
 
 
 def test_a_plain_snapshot_in_an_unpushed_commit_or_on_a_collectors_branch_still_counts(site):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     commit()
     site.succeed("init", "--encrypt")
     commit()

@@ -226,7 +226,7 @@ def test_discreet_software_is_hidden_whatever_is_said_of_all_names(tmp_path, dec
     site.write("docs/index.md", "# Home\n\nMy downloads are slow, and so is the transmission of mail.\n")
     assert "needs your consent (programs: 4)" in site.succeed("build")
     site.succeed("review", "--yes")
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     site.succeed("build", "--from", "snapshot.json")
     assert "jellyfin" in read_public(site)
     assert not DISCREET_WORDS.findall(read_public(site) + site.read("public.yml") + site.read("snapshot.json").lower())

@@ -289,7 +289,7 @@ def test_saving_starts_no_second_reading_and_new_metrics_replace_no_earlier_ones
 def test_a_snapshot_stands_in_once_prometheus_has_failed(site, gated, monkeypatch):
     gated.gate.set()
     monkeypatch.chdir(site)
-    assert CliRunner().invoke(main, ["snapshot"]).exit_code == 0
+    assert CliRunner().invoke(main, ["snapshot", "snapshot.json"]).exit_code == 0
     for last_data in cache_folder().glob("last/*/cluster.*.json"):
         last_data.unlink()
     edit(site, "snapshot: null", "snapshot: snapshot.json")

@@ -56,7 +56,7 @@ def move_to_another_cluster(site, *names):
 
 
 def test_a_snapshot_keeps_what_can_no_longer_be_read(site, proxy):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     for path, status in ((POD_LISTS, 500), (ALL_LISTS, 401), (ALL_LISTS, 403), (PODS_OF_ALL_NAMESPACES, 403)):
         proxy.faults.clear()
         proxy.faults.set(path, faults.status(status))
@@ -66,7 +66,7 @@ def test_a_snapshot_keeps_what_can_no_longer_be_read(site, proxy):
 
 
 def test_a_loss_is_accepted_once(site, proxy):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     proxy.faults.set(POD_LISTS, faults.status(403))
     output = site.refuse("snapshot", code=3)
     assert "may not list pods" in output
@@ -77,7 +77,7 @@ def test_a_loss_is_accepted_once(site, proxy):
 
 
 def test_a_kind_that_was_uninstalled_is_no_loss(site, proxy):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     proxy.faults.set(POD_LISTS, faults.status(404))
     site.succeed("snapshot")
     assert read_snapshot(site.folder / "snapshot.json").pods.value.cause == "absent"
@@ -86,7 +86,7 @@ def test_a_kind_that_was_uninstalled_is_no_loss(site, proxy):
 def test_a_snapshot_keeps_the_answer_to_a_query_that_fails_now(site, start_faulty_http):
     prometheus = start_faulty_http({"/api/v1/query": prometheus_answer([])})
     site.configure(sources={"prometheus": prometheus.url})
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     prometheus.faults.set("node_cpu", faults.status(422))
     assert "add --accept-loss" in site.refuse("snapshot", code=3)
 
@@ -99,7 +99,7 @@ def test_a_cluster_that_lists_nothing_gives_no_snapshot_and_no_site(site, proxy)
 
 def test_a_snapshot_replaces_no_other_file(site):
     assert "is for the history" in site.refuse("snapshot", "history.jsonl", code=2)
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     site.write("copy.jsonl", site.read("history.jsonl"))
     site.write("findings.json", '{"schema": 1, "findings": []}')
     for name in ("mkdocs.yml", "copy.jsonl", "findings.json"):
@@ -107,7 +107,7 @@ def test_a_snapshot_replaces_no_other_file(site):
 
 
 def test_files_of_another_cluster_are_refused_before_the_first_write(site):
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     move_to_another_cluster(site, "snapshot.json", "history.jsonl")
     assert "snapshot.json: is from another cluster" in site.refuse("snapshot")
     assert "is the history of another cluster" in site.refuse("snapshot", "--accept-loss")
@@ -115,7 +115,7 @@ def test_files_of_another_cluster_are_refused_before_the_first_write(site):
 
 def test_the_snapshot_of_another_cluster_is_no_fallback(site, sources, proxy, monkeypatch):
     monkeypatch.setenv("CI", "true")  # on the owner's computer, the last data would stand in
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     move_to_another_cluster(site, "snapshot.json")
     site.configure(sources=sources, snapshot="snapshot.json")
     proxy.faults.set(POD_LISTS, faults.status(500))

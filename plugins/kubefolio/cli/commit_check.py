@@ -15,7 +15,7 @@ from msgspec import structs
 from kubefolio.authoring.site import Setup
 from kubefolio.cli.advice.alias_key import examine_key
 from kubefolio.cli.deploy.way import read_mode
-from kubefolio.cli.deploy.writers.record import name_snapshot
+from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.rehearsal import scan_pages
 from kubefolio.cli.site import inspect_facts, open_site_with

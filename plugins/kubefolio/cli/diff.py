@@ -15,7 +15,7 @@ import click
 import msgspec
 
 from kubefolio.authoring.wanted import list_wanted
-from kubefolio.cli.deploy.writers.record import name_snapshot
+from kubefolio.cli.deploy.writers.snapshot_name import find_snapshot_in_use, name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import ResultLine, count, shorten, show, working
 from kubefolio.collect.assembly import choose_name_filter, make_edition
@@ -204,7 +204,7 @@ def _read_commits(project: Project, snapshot: Path, commits: Sequence[str | None
     """Return the facts of each commit, with the owner's statements."""
     settings = project.settings
     # A commit is the GitOps repository's, unless the site has none, and has a snapshot that Git can't compare.
-    if not settings.sources.gitops and is_encrypted(snapshot):
+    if not settings.sources.gitops and is_encrypted(snapshot) and find_snapshot_in_use():
         committed = [_read_committed_snapshot(settings, snapshot, commit) for commit in commits]
         return [_add_statements(facts, settings) for facts in committed]
     declared = [_read_commit(project, commit) for commit in commits]

@@ -97,7 +97,7 @@ class Edition:
         return select_telling(known, self.names, prose)
 
     def export_names(self) -> ScanNames:
-        """Return what a scan elsewhere has to look for. `private_values` stay here: they can be passwords."""
+        """Return what a scan elsewhere has to look for. A snapshot has `private_values` apart from these."""
         if not self.names:
             return ScanNames()
         private = []

@@ -8,8 +8,8 @@ import msgspec
 
 from kubefolio.collect.options import PrivacyOptions, PublishingOptions
 from kubefolio.collect.public_repository import list_published
+from kubefolio.collect.reading.listed_values import find_private_values
 from kubefolio.collect.stated.name_filter import NameFilter
-from kubefolio.config.private_values import read_private_values
 from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.aliases import (
     ALIAS,
@@ -34,7 +34,7 @@ def make_redactor(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: 
     Raises:
         SettingsError: `private_values` or the key can't be read, or `public.yml` needs another key.
     """
-    private_values = read_private_values(settings.private_values, report)
+    private_values = find_private_values(settings, report)
     if any(facts.example for facts in shown):
         return Redactor(EVERYTHING, EXAMPLE_KEY, shown, private_values)
     decisions = read_decisions(settings)

@@ -22,7 +22,7 @@ from kubefolio.rendering.components.unread import explain_no_applications
 from kubefolio.support.problems import Problem, Severity
 
 WITHOUT_CLUSTER = (
-    "Where the cluster is out of reach, as in CI, add --from snapshot.json, or snapshot.age if it's encrypted. "
+    "Where the cluster is out of reach, as in CI, add --from snapshot.age, or snapshot.json if you have that. "
     "To save that file while the cluster answers: kubefolio snapshot"
 )
 WITHOUT_ONE_CLUSTER = "Where one of the clusters is out of reach, as in CI, give it a 'snapshot' option to fall back on"

@@ -9,6 +9,7 @@ from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 from kubefolio.support.text import read_text
 
 NO_FILE = "/dev/null"
+"""As the default of `!ENV`, it lets a build go on even if no snapshot has the words."""
 _INVISIBLE = dict.fromkeys(map(ord, "\ufeff\u200b\u200e\u200f\u2060"))
 """The byte order mark, and what comes along with pasted text: with one of these, a private value would never match."""
 _LINE = re.compile(
@@ -31,15 +32,10 @@ def read_private_values(option: tuple[str, ...] | str, report: ReportProblems = 
     """Return the owner's private values: a list, or all that each line of a file may mean."""
     if not isinstance(option, str):
         return option
-    if option == NO_FILE:
-        return ()
-    where = f"private_values: {option}"
     try:
         text = read_text(Path(option))
     except OSError as error:
-        elsewhere = "If it isn't in Git, CI and the pod need a copy, or can go without its words"
-        example = f"private_values: !ENV [PRIVATE_VALUES, {NO_FILE}]  # and set that variable where the file is"
-        raise SettingsError(f"{where}: can't be read. Correct the path. {elsewhere}: {example}") from error
+        raise SettingsError(f"private_values: {option}: can't be read ({error.strerror}). Correct the path") from error
 
     values = []
     for number, line in enumerate(text.translate(_INVISIBLE).splitlines(), start=1):

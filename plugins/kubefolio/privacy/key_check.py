@@ -52,18 +52,6 @@ def describe_other_key(names: Names) -> str:
     )
 
 
-def describe_changed_key(names: Names | None, aliases: AliasSettings | None = None) -> str:
-    """Return what to do if the names were reviewed with another key, so that all aliases differ; else nothing."""
-    if not names or names.decisions.key in ("", names.key):
-        return ""
-    if aliases and (mistake := explain_key(aliases, partial(_fits, names))):
-        return mistake
-    return (
-        f"{FILE} was reviewed with another alias key, so aliases differ on this computer. Copy "
-        f"~/.local/share/kubefolio/alias-key from the other one, or set {KEY}. If that key is lost: kubefolio review"
-    )
-
-
 def _has_right_key(names: Names, table: Mapping[str, str]) -> bool:
     """Compare the key's fingerprint. A file written by hand has none, so its aliases have to be reproduced."""
     if names.decisions.key:

@@ -159,7 +159,7 @@ class Owner:
 
     def save(self):
         """Save the public snapshot of what was read last, which also adds to the history."""
-        self.site.succeed("snapshot", "--from", str(self._home / "private.json"), "--accept-loss")
+        self.site.succeed("snapshot", "snapshot.json", "--from", str(self._home / "private.json"), "--accept-loss")
 
     def show(self):
         """Return the files of the site, the README and the comments of `diff`."""

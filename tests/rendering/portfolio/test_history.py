@@ -30,7 +30,7 @@ def later(facts: FactSet) -> FactSet:
 def collect(folder: Path, facts: FactSet) -> int:
     """Save a public snapshot, and return the length of the history."""
     write_snapshot(facts, folder / "private.json")
-    done = CliRunner().invoke(main, ["snapshot", "--from", "private.json"])
+    done = CliRunner().invoke(main, ["snapshot", "snapshot.json", "--from", "private.json"])
     assert done.exit_code == 0, done.output
     return len((folder / "history.jsonl").read_text("utf-8").splitlines())
 

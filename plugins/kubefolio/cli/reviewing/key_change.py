@@ -12,7 +12,7 @@ from itertools import chain
 from pathlib import Path
 
 from kubefolio.authoring.mentions import describe_mention, find_mentions
-from kubefolio.cli.deploy.writers.record import name_snapshot
+from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key

@@ -10,8 +10,9 @@ from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 
+from kubefolio.collect.options import PrivacyOptions
 from kubefolio.collect.reading.snapshots import Snapshot, open_snapshot, parse_snapshot
-from kubefolio.facts.snapshot import ENCRYPTED_FILE
+from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.errors import LockedSnapshotError, SnapshotError, SourceError
@@ -34,11 +35,18 @@ def name_branch(folder: str) -> str:
     return f"snapshots/{name_collector(folder)}"
 
 
+def list_encrypted(settings: PrivacyOptions) -> list[Path]:
+    """Return where a site may have an encrypted snapshot. Its options needn't name the one that its pipeline reads."""
+    default = [Path(settings.site_folder, ENCRYPTED_FILE)] if settings.site_folder else []
+    named = map(Path, filter(is_encrypted, settings.snapshots))
+    return list(dict.fromkeys((*default, *named)))
+
+
 def has_snapshot(path: Path) -> bool:
     """Return whether a site's snapshot is at its path, or on its collector's branch."""
     if path.is_file():
         return True
-    _, collected = _read_branch(path)
+    _, collected = read_branch(path)
     return bool(collected)
 
 
@@ -46,7 +54,7 @@ def read_encrypted(path: Path) -> bytes:
     """Return the bytes of a site's snapshot, or if it has none, of its collector's."""
     if path.is_file():
         return path.read_bytes()
-    _, collected = _read_branch(path)
+    _, collected = read_branch(path)
     return collected
 
 
@@ -56,7 +64,7 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     Raises:
         SnapshotError: there's neither, or one of them can't be read.
     """
-    branch, data = _read_branch(path)
+    branch, data = read_branch(path)
     if not data:
         return open_snapshot(path, aliases)
     # Under this name, a plain snapshot is refused. Anyone who may push to the branch could write one without the key.
@@ -73,7 +81,7 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     return replace(newer, history=committed.history + collected.history)
 
 
-def _read_branch(path: Path) -> tuple[str, bytes]:
+def read_branch(path: Path) -> tuple[str, bytes]:
     """Return the name of the collector's branch in this clone, and the snapshot on it; both empty if there's none.
 
     `path` is the site's own snapshot. A collector only pushes an encrypted one, so no other file name has a branch.

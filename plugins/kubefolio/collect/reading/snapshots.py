@@ -27,7 +27,8 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.git_ignore import converts_line_ends
 from kubefolio.support.problems import ignore
 
-_FORMAT = 1
+_FORMAT = 2
+"""Format 2 has `private_values`. A release that didn't know them would build without those words, so it must refuse."""
 
 
 @frozen
@@ -39,6 +40,8 @@ class Snapshot:
     """The private names that the scan looks for, which public facts no longer have."""
     history: str = ""
     """The text of a collector's history, which has the totals that the site hides."""
+    private_values: tuple[str, ...] | None = None
+    """The words that the owner has listed; None if the site had no such list."""
 
 
 class _Header(msgspec.Struct):
@@ -53,6 +56,7 @@ class _Contents(_Header):
     snapshot: msgspec.Raw
     names: ScanNames | None
     history: str
+    private_values: tuple[str, ...] | None = None
 
 
 def open_snapshot(path: Path, aliases: AliasSettings) -> Snapshot:
@@ -97,22 +101,31 @@ def _decrypt(data: bytes, name: str, aliases: AliasSettings) -> bytes:
         raise
 
 
+def parse_private_values(data: bytes, name: str, aliases: AliasSettings) -> tuple[str, ...] | None:
+    """Return the owner's words in an encrypted snapshot, without the time to decode its facts."""
+    return _decode_document(_decrypt(data, name, aliases), name).private_values
+
+
 def decode_contents(text: bytes, name: str) -> Snapshot:
     """Return what a file has once it's decrypted, or raise SnapshotError."""
+    contents = _decode_document(text, name)
+    facts = decode_snapshot(memoryview(contents.snapshot), name)  # a copy would take as much memory again
+    return Snapshot(facts, contents.names, contents.history, contents.private_values)
+
+
+def _decode_document(text: bytes, name: str) -> _Contents:
     try:
         if msgspec.json.decode(text, type=_Header).format > _FORMAT:
             raise SnapshotError(f"{name}: was saved in a newer format. Upgrade kubefolio")
-        contents = msgspec.json.decode(text, type=_Contents)
+        return msgspec.json.decode(text, type=_Contents)
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
         raise SnapshotError(f"{name}: isn't a kubefolio snapshot. Delete it, and run: kubefolio snapshot") from error
-    facts = decode_snapshot(memoryview(contents.snapshot), name)  # a copy would take as much memory again
-    return Snapshot(facts, contents.names, contents.history)
 
 
 def write_encrypted(snapshot: Snapshot, path: Path, key: bytes) -> None:
     """Write a snapshot with public facts atomically, or raise SnapshotError."""
     facts = msgspec.Raw(encode_snapshot(snapshot.facts))
-    contents = _Contents(_FORMAT, facts, snapshot.names, snapshot.history)
+    contents = _Contents(_FORMAT, facts, snapshot.names, snapshot.history, snapshot.private_values)
     try:
         write_whole(path, encrypt(msgspec.json.encode(contents), key, str(path)), mode=PUBLIC_MODE)
     except OSError as error:

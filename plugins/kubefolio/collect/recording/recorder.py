@@ -28,6 +28,7 @@ from kubefolio.collect.recording.public_history import (
     is_traffic,
     may_be_committed,
 )
+from kubefolio.collect.site_key import describe_foreign_key
 from kubefolio.collect.source_problems import judge_sources
 from kubefolio.collect.wanted import Wanted
 from kubefolio.config.project import Project
@@ -38,7 +39,6 @@ from kubefolio.facts.past.history import NO_HISTORY, History
 from kubefolio.facts.past.history_parts import select_public
 from kubefolio.facts.problems import failed_sources
 from kubefolio.privacy.applications.spellings import Speller
-from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.frozen import frozen
 from kubefolio.support.problems import Problem, ReportProblems, Severity
@@ -58,7 +58,7 @@ class Recorder:
         if any(map(policy.stops_at, judge_sources(self.edition))):
             return False
         is_live = any(cluster.is_live for cluster in self.edition.clusters)
-        return is_live and may_record(self.project, self.edition, self.report)
+        return is_live and may_record(self.project, self.report)
 
     def attach_histories(self, *, records: bool) -> Edition:
         """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
@@ -116,16 +116,16 @@ def _writing_history(report: ReportProblems) -> Iterator[None]:
         report([Problem(Severity.UPKEEP, str(error))])
 
 
-def may_record(project: Project, edition: Edition, report: ReportProblems) -> bool:
+def may_record(project: Project, report: ReportProblems) -> bool:
     """Return whether this computer's alias key may write to the history, and warn if not.
 
     With a changed key, the same private names get other aliases. Those mustn't get into a history that's committed.
     """
     settings = project.settings
     history = Path(settings.history)
-    changed_key = describe_changed_key(edition.names, settings.aliases)
-    if changed_key and may_be_committed(history, project.folder):
-        report([Problem(Severity.ADVICE, f"{history.name}: nothing is recorded. {changed_key}")])
+    if may_be_committed(history, project.folder) and (problem := describe_foreign_key(settings)):
+        is_public = settings.edition == "public"  # the private site has no aliases, so it's right with any key
+        report([Problem(Severity.ADVICE, f"{history.name}: nothing is recorded: {problem}", is_counted=is_public)])
         return False
     return True
 

@@ -14,8 +14,8 @@ import jinja2
 from kubefolio.cli.deploy.writers import layout
 from kubefolio.cli.deploy.writers.packages import find_requirements, list_install_commands, list_own_package_files
 from kubefolio.cli.deploy.writers.python_version import USUAL_PYTHON, choose_python
-from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.deploy.writers.repository import SiteRepository
+from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.collect.reading.collected import name_branch
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_file
 from kubefolio.config.settings import Settings

@@ -16,8 +16,8 @@ from kubefolio.cli.deploy.writers.own_build import (
     runs_kubefolio,
 )
 from kubefolio.cli.deploy.writers.pipelines import find_site_dir, render_own_steps
-from kubefolio.cli.deploy.writers.record import name_snapshot
 from kubefolio.cli.deploy.writers.repository import SiteRepository
+from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import Settings
 from kubefolio.publish.seal import SEAL

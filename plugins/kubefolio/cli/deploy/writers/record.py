@@ -7,7 +7,6 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.facts.snapshot import ENCRYPTED_FILE, PUBLIC_FILE
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import package_path
 from kubefolio.support.text import TextError, decode
@@ -45,15 +44,6 @@ def read_record() -> Record:
         return msgspec.json.decode(decode(file.read_bytes()), type=Record)
     except (msgspec.DecodeError, TextError) as error:
         raise SettingsError(f"{file} is damaged, so nothing was written. To restore it: git restore {file}") from error
-
-
-def name_snapshot() -> str:
-    """Return the file for the public snapshot of this folder's site: its pipeline's, else the one that's there."""
-    if recorded := read_record().snapshot:
-        return recorded
-    if Path(ENCRYPTED_FILE).exists() and not Path(PUBLIC_FILE).exists():
-        return ENCRYPTED_FILE
-    return PUBLIC_FILE
 
 
 def encode_record(record: Record) -> bytes:

@@ -1,0 +1,90 @@
+"""A site's `private_values`: from its options, their file, or an encrypted snapshot, so the file needn't be in Git."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from kubefolio.collect.options import PrivacyOptions
+from kubefolio.collect.reading.collected import list_encrypted, read_branch
+from kubefolio.collect.reading.snapshots import parse_private_values
+from kubefolio.config.private_values import NO_FILE, read_private_values
+from kubefolio.sources.gitops.files import git
+from kubefolio.support.errors import SettingsError, SnapshotError, SourceError
+from kubefolio.support.problems import ReportProblems, ignore
+
+
+def find_private_values(
+    settings: PrivacyOptions, report: ReportProblems = ignore, earlier: tuple[str, ...] | None = None
+) -> tuple[str, ...]:
+    """Return the words that the owner has listed. Where their file exists, only it counts, so a word can be removed.
+
+    `earlier` are the words of a snapshot outside the site, such as a collector's last one. They count last.
+
+    Raises:
+        SettingsError: neither the file nor a snapshot has them.
+    """
+    option = settings.private_values
+    if not isinstance(option, str) or has_values_file(settings):
+        return read_private_values(option, report)
+
+    obstacles: list[str] = []
+    carried = _find_carried(settings, obstacles)
+    if carried is not None:
+        return carried
+    if earlier is not None:
+        return earlier
+    if option == NO_FILE:
+        return ()
+    advice = (
+        "Correct the path. Or where that file is, save its words in snapshot.age, and commit that: kubefolio snapshot\n"
+        "If the site has a plain snapshot: kubefolio init --encrypt"
+    )
+    problem = f"private_values: {option}: can't be read, and no snapshot gives its words"
+    raise SettingsError(f"{problem}.\n{obstacles[0] if obstacles else advice}")
+
+
+def has_values_file(settings: PrivacyOptions) -> bool:
+    """Return whether `private_values` names a file that's on this computer."""
+    option = settings.private_values
+    return isinstance(option, str) and option != NO_FILE and os.path.exists(option)  # noqa: PTH110  # never raises
+
+
+def are_values_saved(settings: PrivacyOptions) -> bool:
+    """Return whether a build without the file of `private_values` would know all of its words."""
+    carried = _find_carried(settings, [])
+    return carried is not None and set(find_private_values(settings)) <= set(carried)
+
+
+def _find_carried(settings: PrivacyOptions, obstacles: list[str]) -> tuple[str, ...] | None:
+    """Return the words of the first snapshot that has some. `obstacles` gets why one couldn't be opened."""
+    for name, data in _read_snapshots(settings):
+        try:
+            carried = parse_private_values(data, name, settings.aliases)
+        except SnapshotError as error:
+            obstacles.append(str(error))
+            continue
+        if carried is not None:
+            return carried
+    return None
+
+
+def _read_snapshots(settings: PrivacyOptions) -> Iterator[tuple[str, bytes]]:
+    """Yield the name and the bytes of each encrypted snapshot of a site, the owner's before the collector's.
+
+    A collector only copies the owner's words, so its own are never newer, even if its data is.
+    """
+    for file in list_encrypted(settings):
+        with suppress(OSError):
+            yield str(file), file.read_bytes()
+        with suppress(SourceError):  # a pipeline may have put a collector's file in place of the committed one
+            yield f"HEAD:{file.name}", _read_committed(file)
+        branch, collected = read_branch(file)
+        if collected:
+            yield f"{branch}:{file.name}", collected
+
+
+def _read_committed(file: Path) -> bytes:
+    return git.run(file.absolute().parent, ["cat-file", "blob", f"HEAD:./{file.name}"], timeout_s=30)
