@@ -88,6 +88,7 @@ images:
     - |
       build() {
         buildah bud --target "$1" --tag "$2:$CI_COMMIT_SHA" \
+          ${KUBEFOLIO_ALIAS_KEY:+"--secret=id=alias-key,env=KUBEFOLIO_ALIAS_KEY"} \
           --build-arg "SNAPSHOT=${SNAPSHOT:-}" --build-arg "SITE_URL=${SITE_URL:-http://127.0.0.1:8080/}" \
           --build-arg "REVISION=$CI_COMMIT_SHA" --build-arg "SOURCE=$CI_PROJECT_URL" .
         buildah push --digestfile "digests/$1" "$2:$CI_COMMIT_SHA"

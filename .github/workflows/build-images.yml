@@ -9,6 +9,10 @@ on:
         description: Their tag and version, besides the commit
         type: string
         required: true
+    secrets:
+      KUBEFOLIO_ALIAS_KEY:
+        description: Opens the snapshot, if that's encrypted
+        required: false
 permissions: {}
 env:
   REGISTRY: ghcr.io
@@ -57,6 +61,8 @@ jobs:
           tags: |
             ${{ steps.name.outputs.image }}:${{ github.sha }}
             ${{ steps.name.outputs.image }}:${{ inputs.tag }}
+          secrets: |
+            alias-key=${{ secrets.KUBEFOLIO_ALIAS_KEY }}
           build-args: |
             SNAPSHOT=${{ vars.SNAPSHOT }}
             SITE_URL=${{ vars.SITE_URL }}

@@ -43,6 +43,8 @@ jobs:
       packages: write
       id-token: write # signs as this workflow, without a key
     uses: ./.github/workflows/build-images.yml # zizmor: ignore[self-repository]
+    secrets:
+      KUBEFOLIO_ALIAS_KEY: ${{ secrets.KUBEFOLIO_ALIAS_KEY }}
     with:
       tag: ${{ needs.dist.outputs.version }}
 
