@@ -15,7 +15,8 @@ from benchmarks.table import Line, Report
 from benchmarks.uptime import APPLICATIONS
 from benchmarks.world import build_world
 from examples.homelab.world.names import number
-from kubefolio.collect.recording.history import locate_private, read_example_history, read_lines
+from kubefolio.collect.recording.history import read_example_history
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.facts.base import Origin, Reading, Untrusted
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.past.history import State, Values, add_state
@@ -48,7 +49,7 @@ def measure_history(report: Report, folder: Path, rounds: int) -> None:
 
 
 def _create_site(folder: Path) -> Path:
-    """Create a site with ten years of history. It hides the audit, so the history is in two files."""
+    """Create a site with ten years of history. It hides the audit, so a part of the history is encrypted."""
     dump = folder / "dump.json"
     dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": list(build_world(APPLICATIONS))}))
     site = folder / "site"
@@ -56,20 +57,23 @@ def _create_site(folder: Path) -> Path:
     measure([BIN / "kubefolio", "init", site, "--from", dump, *answers], folder, environment_of(folder))
     (site / "public.yml").write_text("names: {others: alias}\naudit: hide\n")
     (site / "history.jsonl").write_bytes(encode_lines(map(_add_backup, _invent_history(10, has_traffic=True))))
-    _record("build", site)  # fills the cache, and writes the private file
+    measure([BIN / "kubefolio", "build"], site, environment_of(folder))  # fills the cache, and encrypts
+    _take_back_last_line(site / "history.jsonl")
     return site
 
 
 def _record(command: str, site: Path) -> Cost:
     """Measure a command that adds a line to the history, and take that line back for the next round."""
     cost = measure([BIN / "kubefolio", command], site, environment_of(site.parent))
-    history = site / "history.jsonl"
-    for file in (history, locate_private(history)):
-        *earlier, added = read_lines(file)
-        if added.at <= time_of(END):
-            raise SystemExit(f"kubefolio {command} added nothing to {file}")
-        file.write_bytes(encode_lines(earlier))
+    _take_back_last_line(site / "history.jsonl")
     return cost
+
+
+def _take_back_last_line(history: Path) -> None:
+    if read_lines(history)[-1].at <= time_of(END):
+        raise SystemExit(f"Nothing was added to {history}")
+    *earlier, _added = history.read_bytes().splitlines(keepends=True)
+    history.write_bytes(b"".join(earlier))
 
 
 def _add_backup(line: State) -> State:

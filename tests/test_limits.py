@@ -14,7 +14,7 @@ from kubefolio.sources.prometheus import PrometheusSettings, connect
 
 GUIDE = (Path(__file__).parents[1] / "guide/docs/reference/options.md").read_text("utf-8")
 LIMITS = {
-    "`history.jsonl`": "collect.recording.history.MAX_HISTORY_BYTES",
+    "`history.jsonl`": "collect.recording.stored_history.MAX_HISTORY_BYTES",
     "`snapshot.age`, unpacked": "privacy.encryption.MAX_UNPACKED",
     "A dump": "sources.kubernetes.dump_limits.MAX_FILE_BYTES",
     "YAML in a dump": "sources.kubernetes.dump_limits.MAX_YAML_BYTES",

@@ -15,6 +15,7 @@ from kubefolio.facts.factset import readings
 from tests.model.manifests import deployment, thing
 
 _ENVIRONMENT = os.environ | {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_EDITOR": "true"}
+STRONG_KEY = "0123456789abcdef" * 4
 HIDDEN = "pods.total"
 """The measure that stands for the audit."""
 
@@ -80,6 +81,7 @@ class Clone:
         self.folder = folder
         self.history = folder / "history.jsonl"
         self.hides = False
+        self.encrypts = False
         git(folder.parent, *(("clone", origin.folder) if origin else ("init", "--initial-branch=main")), folder)
 
     def record(self, at, seen):
@@ -88,7 +90,7 @@ class Clone:
         def is_public(_group, key):
             return not (self.hides and key == HIDDEN)
 
-        write_history(self.history, read_cluster(at, seen), is_public=is_public)
+        write_history(self.history, read_cluster(at, seen), is_public=is_public, encrypts=self.encrypts)
 
     def commit(self):
         """Commit all that Git sees."""

@@ -13,7 +13,7 @@ from kubefolio.facts.past.day_ranges import recall_range
 from kubefolio.facts.past.history import State, unfold
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.support.errors import SnapshotError
-from tests.collect.clones import Clone, KilledError, failing_write, git
+from tests.collect.clones import HIDDEN, STRONG_KEY, Clone, KilledError, failing_write, git
 
 START = datetime(2025, 3, 1, 9, tzinfo=UTC)
 PAUSES = (timedelta(minutes=7), timedelta(hours=3), timedelta(days=1), timedelta(days=1), timedelta(days=16))
@@ -29,7 +29,7 @@ def day(number, hours=0):
 class Model:
     """Clones that record, fail, hide, publish and pull at random, and all that their finished runs saw."""
 
-    def __init__(self, seed, folder):
+    def __init__(self, seed, folder, *, encrypts=False):
         """Record a first state, and clone it."""
         self.random = Random(seed)  # noqa: S311  # no secret
         self.now = START
@@ -37,10 +37,13 @@ class Model:
         self.finished = {}
         first = Clone(folder / "0")
         (first.folder / ".gitattributes").write_text("/history.jsonl merge=union\n")
-        first.hides = self.random.random() < 0.5
+        first.hides = encrypts or self.random.random() < 0.5
+        first.encrypts = encrypts
         self.record(first)
         first.commit()
         self.clones = [first, *(Clone(folder / str(number), first) for number in range(1, 2 + seed % 2))]
+        for clone in self.clones[1:]:
+            clone.hides = clone.encrypts = encrypts
 
     def record(self, clone):
         """Let some time pass, and record."""
@@ -105,6 +108,31 @@ def test_every_day_of_a_finished_run_can_be_read_after_any_merges(seed, tmp_path
             assert recall_range(last_of_day[at.date()], "nodes.ready").least <= model.seen[at][0], at
     with_total = {at.date() for clone in model.clones for at, values in clone.read().items() if values[1]}
     assert with_total >= {at.date() for at in model.finished}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SEEDS)
+def test_every_clone_gets_every_encrypted_total_after_any_merges(seed, tmp_path, monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", STRONG_KEY)
+    model = Model(seed, tmp_path, encrypts=True)
+    steps = [*[model.record] * 5, *[model.pull] * 3, model.fail]
+    for _ in range(40):
+        model.random.choice(steps)(model.random.choice(model.clones))
+    first, *others = model.clones
+    for other in others:
+        other.commit()
+        first.commit()
+        first.pull(other)
+    model.record(first)
+    first.commit()
+
+    fresh = Clone(tmp_path / "fresh", first)
+    assert all(values == model.seen[at] for at, values in fresh.read().items())
+    assert HIDDEN not in git(fresh.folder, "log", "--patch").stdout
+    last_of_day = {state.at.date(): state for state in read_history(fresh.history)}
+    for at in model.finished:
+        assert last_of_day[at.date()].at >= at
+        assert recall_range(last_of_day[at.date()], "nodes.ready").least <= model.seen[at][0], at
 
 
 def as_format_5(*states):

@@ -17,10 +17,12 @@ from click.testing import CliRunner
 from benchmarks.world import build_world
 from kubefolio.cli import main
 from kubefolio.cli.advice.disclosure import examine_histories
-from kubefolio.collect.recording.history import read_history
+from kubefolio.collect.recording.history import open_history, read_history
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.config.load import load_settings
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
-from tests.collect.clones import KilledError, failing_write
+from kubefolio.privacy.aliases import AliasSettings
+from tests.collect.clones import STRONG_KEY, KilledError, failing_write
 from tests.editions import read_site
 from tests.model.manifests import deployment, thing
 
@@ -28,6 +30,7 @@ EXAMPLE = Path(__file__).parents[2] / "examples/homelab/history.jsonl"
 AUDIT = re.compile(r'"(scorecard\.\w+|failure\.\w+|storage\.backed_up|checks|backups)":')
 HISTORY = Path("history.jsonl")
 NAMES = "names: {others: publish}\n"
+WEAK_KEY = "a key that somebody made up"
 pytestmark = pytest.mark.slow
 
 
@@ -75,7 +78,7 @@ def test_git_gets_no_totals_and_they_return_once_the_audit_is_public():
     assert list_totals()[:-1] == before
     Path("public.yml").write_text(f"{NAMES}audit: publish\n")
     run("build")
-    shutil.rmtree(".kubefolio")
+    assert AUDIT.findall(HISTORY.read_text())
     assert list_totals()[: len(before)] == before
 
 
@@ -84,10 +87,11 @@ def test_a_named_measure_and_a_picked_protection_stay_in_the_file():
     Path("public.yml").write_text(f"{NAMES}audit: hide\nprotections: [certificates]\n")
     run("build", "--no-strict")
     assert set(AUDIT.findall(HISTORY.read_text())) == {"scorecard.limits", "checks"}
-    assert json.loads(HISTORY.read_text().splitlines()[0])["checks"] == {"certificates": "works"}
+    assert read_lines(HISTORY)[0].checks == {"certificates": "works"}
 
 
-def test_a_build_on_a_branch_with_a_shorter_history_loses_no_totals():
+def test_with_a_weak_key_a_build_on_a_branch_with_a_shorter_history_loses_no_totals(monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", WEAK_KEY)
     before = list_totals()
     run("build")
     whole = HISTORY.read_text()
@@ -106,15 +110,19 @@ def save_dump_at(time):
 @pytest.mark.parametrize("error", [OSError(errno.ENOSPC, "No space left on device"), KilledError()], ids=repr)
 @pytest.mark.parametrize("command", [["snapshot"], ["build", "--no-strict"], ["review", "--yes"]], ids=" ".join)
 @pytest.mark.parametrize("pause", [timedelta(minutes=20), timedelta(days=1)], ids=str)
-def test_a_run_that_fails_at_any_write_loses_nothing(command, error, pause):
+@pytest.mark.parametrize("key", [STRONG_KEY, WEAK_KEY], ids=["encrypted", "ignored by Git"])
+def test_a_run_that_fails_at_any_write_loses_nothing(command, error, pause, key, monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", key)
+    command = [*command, "snapshot.json"] if command == ["snapshot"] else command  # a weak key can't encrypt one
     first = datetime.now(UTC).replace(minute=5) - timedelta(days=3)
     save_dump_at(first)
     HISTORY.unlink()
-    run("snapshot")
+    run("snapshot", "snapshot.json")
     (before,) = list_totals()
-    assert AUDIT.findall(Path(".kubefolio/history.jsonl").read_text())
+    assert open_history(HISTORY, AliasSettings()).private
+    assert not AUDIT.findall(HISTORY.read_text())
     save_dump_at(first + pause)
-    saved = {file: file.read_bytes() for file in (HISTORY, Path(".kubefolio/history.jsonl"), Path("public.yml"))}
+    saved = {file: file.read_bytes() for file in (*Path().rglob("history.jsonl"), Path("public.yml"))}
     for number in count():
         for file, content in saved.items():
             file.write_bytes(content)

@@ -11,7 +11,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.options import CONFIG
-from kubefolio.collect.recording.history import read_lines
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.config.load import load_settings
 from kubefolio.config.overrides import override
 from kubefolio.facts.past.history import unfold

@@ -325,7 +325,7 @@ def _read_past(settings: Settings) -> History:
         collected = open_newest(Path(settings.snapshot), settings.aliases).history
         if collected:
             return skim_with_collected(collected, settings)
-    past = skim_history(settings.history)
+    past = skim_history(settings.history, aliases=settings.aliases)
     return read_example_history() if settings.is_example and not past else past
 
 

@@ -32,6 +32,8 @@ def prepare_for_site(
     refuse_worse_site(edition.clusters, policy)
 
     recorder = Recorder(project, edition, wanted, report)
+    if policy.leaves_traces:
+        recorder.take_in_ignored_files()
     edition = recorder.attach_histories(records=policy.leaves_traces and recorder.may_record(policy))
     edition.free_memory()  # only now, since the history's names have just been redacted
     if settings.edition == "public":

@@ -24,7 +24,7 @@ from kubefolio.collect.policy import Policy
 from kubefolio.collect.read import read_clusters
 from kubefolio.collect.reading.fallback import refuse_tracked
 from kubefolio.collect.reading.late_metrics import LateMetrics
-from kubefolio.collect.recording.history import locate_private
+from kubefolio.collect.recording.stored_history import locate_private
 from kubefolio.collect.wanted import Wanted
 from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.project import Project

@@ -8,8 +8,8 @@ from pathlib import Path
 from kubefolio.authoring.wanted import list_wanted
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.finding import ResultLine
-from kubefolio.collect.recording.history import read_lines
 from kubefolio.collect.recording.public_history import choose_public_values, describe_committed, has_private_values
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.config.project import describe_project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.measure_name import parse_measure_name
@@ -43,7 +43,7 @@ def examine_histories(settings: Settings) -> Iterator[ResultLine]:
         is_public = _ignore_applications(choose_public_values(project.of_cluster(name), wanted, name))
         if cluster.sources.is_live and has_private_values(read_lines(history), is_public):
             text = f"{history.name} has totals that your site hides. Don't commit it yet"
-            yield ResultLine("warning", text, "History", next="kubefolio build  # moves them out of Git's sight")
+            yield ResultLine("warning", text, "History", next="kubefolio build  # encrypts them")
         if committed := describe_committed(history, is_public):
             yield ResultLine("warning", committed, "History")
 

@@ -14,11 +14,11 @@ from pathlib import Path
 from kubefolio.authoring.mentions import describe_mention, find_mentions
 from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.cli.options import CONFIG
+from kubefolio.cli.reviewing.history_key_change import has_encrypted_lines, open_with_found_key, translate_history
 from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key
 from kubefolio.collect.policy import UNSAVED
 from kubefolio.collect.read import read_clusters
-from kubefolio.collect.recording.history import locate_hidden, locate_private
 from kubefolio.collect.recording.recall import fingerprint_uptime
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.collect.wanted import Wanted
@@ -26,7 +26,6 @@ from kubefolio.config.overrides import override
 from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.facts.problems import refuse_unread
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.measures import load_catalogue
@@ -98,6 +97,8 @@ def change_key(old_file: Path) -> list[ResultLine]:
     settings = project.settings
     table = read_table(AliasSettings(table=str(old_file)))
     old_key = b"" if table else read_text(old_file).strip().encode()
+    if opened := open_with_found_key(settings, old_key):
+        return [opened]
     notices: list[Problem] = []
     new_key = _choose_new_key(settings, old_file, old_key, notices)
 
@@ -133,6 +134,8 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
     if not (has_old_key and is_read):
         lacking = "Prometheus" if has_old_key else "the old key"
         yield f"Without {lacking}, the history's uptime and requests only stay in the totals, and not for each host"
+    if not has_old_key and any(has_encrypted_lines(Path(cluster.history)) for cluster in clusters):
+        yield "The history's private part only opens with the old key. It's kept, in case that you find the key"
     if not is_read and any(is_encrypted(cluster.snapshot or "") for cluster in clusters):
         yield "The cluster wasn't read, so a private name that your aliases.json lacks will look like a new one"
     if not has_old_key and run("git", "for-each-ref", "refs/remotes/origin/snapshots/"):
@@ -220,10 +223,7 @@ def _translate_choices(settings: Settings, translation: _Translation) -> Iterato
 
 def _translate_data(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
     """Yield all files of a cluster's history, and its encrypted snapshot, which may have a collector's history."""
-    history = Path(settings.history)
-    for file in filter(Path.is_file, (history, locate_private(history), locate_hidden(history))):
-        lines = decode_lines(translation.apply(read_text(file)).encode(), str(file))
-        yield file, encode_lines(lines, file.read_bytes())
+    yield from translate_history(Path(settings.history), translation.old_key, translation.new_key, translation.apply)
     for file in _list_encrypted(settings):
         with suppress(FileNotFoundError, SnapshotError):  # the next `kubefolio snapshot` says what to do
             text = decrypt(file.read_bytes(), translation.old_key, str(file)).decode()

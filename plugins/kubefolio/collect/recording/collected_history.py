@@ -6,7 +6,8 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 
 from kubefolio.collect.reading.snapshots import open_snapshot
-from kubefolio.collect.recording.history import Show, read_both_files, read_lines
+from kubefolio.collect.recording.history import Show, open_history
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.past.hidden_versions import rename_lines
@@ -22,7 +23,7 @@ def skim_with_collected(collected: str, settings: Settings, show: Show = str) ->
 
     `show` gives each name's public form. To save memory, only the last state has the groups that grow daily.
     """
-    histories = (_decode(collected), read_both_files(Path(settings.history)))
+    histories = (_decode(collected), open_history(settings.history, settings.aliases).join())
     lines = rename_lines(_merge(histories, settings.rebuilt_from), show)
     return History(skip_misdated(skim(lines)))
 
@@ -37,7 +38,7 @@ def add_committed_history(project: Project, snapshot: Path) -> None:
     committed_snapshot = project.folder / ENCRYPTED_FILE
     others = []
     if committed.resolve() != history.resolve():
-        others.append(read_lines(committed))
+        others.append(open_history(committed, settings.aliases).join())
     if committed_snapshot.exists() and committed_snapshot.resolve() != snapshot.resolve():
         # This also stops a collector that was given another key than the site's.
         others.append(_decode(open_snapshot(committed_snapshot, settings.aliases).history))

@@ -2,31 +2,31 @@
 
 from __future__ import annotations
 
-import errno
 import os
-import stat
 from collections.abc import Callable, Collection
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from pathlib import Path
 
+from kubefolio.collect.recording.stored_history import StoredHistory, find_key
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.past.hidden_past import end_observation, merge_by_time, put_back, select_applications
 from kubefolio.facts.past.hidden_versions import rename_lines
 from kubefolio.facts.past.history import History, State, add_state, skim, skip_misdated, unfold
-from kubefolio.facts.past.history_file import decode_lines, encode_lines, has_conflict
-from kubefolio.facts.past.history_parts import IsPublic, join_private, select_public, update_private
+from kubefolio.facts.past.history_file import has_conflict
+from kubefolio.facts.past.history_parts import IsPublic, select_public, update_private
 from kubefolio.facts.past.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue
+from kubefolio.privacy.aliases import AliasSettings
+from kubefolio.privacy.encryption import is_strong
 from kubefolio.support.errors import SnapshotError
-from kubefolio.support.files import find_asset, replace_unchanged, write_whole
-from kubefolio.support.git_ignore import ignore_folder, merge_by_union
+from kubefolio.support.files import find_asset
+from kubefolio.support.git_ignore import merge_by_union
 from kubefolio.support.programs import run
 
-MAX_HISTORY_BYTES = 64 * 1024 * 1024
 CLOCK_SKEW = timedelta(minutes=5)
 """How far the clocks of two machines may differ."""
-_PRIVATE_FOLDER = ".kubefolio"
+_USUAL_KEY = AliasSettings()
 _SHARED_BRANCHES = ("@{upstream}", "origin/HEAD", "origin/main")
 """Where other computers add to a history. The clone that first pushed a repository may lack `origin/HEAD`."""
 _MOST_INSPECTED_COMMITS = 20
@@ -34,20 +34,30 @@ Show = Callable[[str], str]
 """Returns the public name of something."""
 
 
-def read_history(path: str | Path, show: Show = str) -> History:
-    """Return the states in a history file, oldest first, with their public names; empty if there's no file."""
-    lines = rename_lines(read_both_files(Path(path)), show)
+def read_history(path: str | Path, show: Show = str, *, aliases: AliasSettings = _USUAL_KEY) -> History:
+    """Return the states in a history file, oldest first, with their public names; empty if there's no file.
+
+    Without your alias key, they lack the values that your site hides.
+    """
+    lines = rename_lines(open_history(path, aliases).join(), show)
     return History(skip_misdated(list(unfold(lines))))
 
 
-def skim_history(path: str | Path, show: Show = str, *, with_hidden: bool = False) -> History:
+def open_history(path: str | Path, aliases: AliasSettings) -> StoredHistory:
+    """Read a history's files with this computer's key, if it has one."""
+    return StoredHistory(Path(path), find_key(aliases))
+
+
+def skim_history(
+    path: str | Path, show: Show = str, *, aliases: AliasSettings = _USUAL_KEY, with_hidden: bool = False
+) -> History:
     """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`.
 
     `with_hidden` adds the past of hidden applications, for the private site.
     """
-    lines = read_both_files(Path(path))
-    if with_hidden:
-        lines = put_back(lines, read_lines(locate_hidden(Path(path))))
+    stored = open_history(path, aliases)
+    lines = put_back(stored.join(), stored.hidden) if with_hidden else stored.join()
+    del stored
     lines = rename_lines(lines, show)
     return History(skip_misdated(skim(lines)))
 
@@ -82,44 +92,6 @@ def is_writable(path: str | Path) -> bool:
     return os.access(folder, os.W_OK | os.X_OK) and folder.is_dir() and not Path(path).is_dir()
 
 
-def locate_private(path: Path) -> Path:
-    """Return the file with the values that a history keeps out of Git."""
-    return path.parent / _PRIVATE_FOLDER / path.name
-
-
-def locate_hidden(path: Path) -> Path:
-    """Return the file with the past of the applications that a history hides. It's private too."""
-    return path.parent / _PRIVATE_FOLDER / f"hidden-{path.name}"
-
-
-def read_both_files(path: Path) -> list[State]:
-    """Return the lines of a history, with the values of its private file."""
-    return join_private(read_lines(path), read_lines(locate_private(path)))
-
-
-def read_lines(path: Path) -> list[State]:
-    """Return the lines of one file of a history; none if it isn't there."""
-    return list(decode_lines(_read_file(path), str(path)))
-
-
-def _read_file(path: Path) -> bytes:
-    """Return a history file's content; nothing if it isn't there. Raise SnapshotError if it's unreadable or too large.
-
-    It avoids `Path.is_file`, which can take a failing volume for a missing file, and so for an empty history.
-    """
-    try:
-        status = path.stat()
-        if status.st_size > MAX_HISTORY_BYTES:
-            raise SnapshotError(
-                f"{path}: is larger than {MAX_HISTORY_BYTES // 1024**2} MiB. Move it away to start a new one"
-            )
-        return path.read_bytes() if stat.S_ISREG(status.st_mode) else b""
-    except FileNotFoundError, NotADirectoryError:
-        return b""
-    except OSError as error:
-        raise SnapshotError(f"{path}: can't be read ({error.strerror})") from error
-
-
 def is_in_conflict(path: Path) -> bool:
     """Return whether a history has Git's conflict markers, which the next recording removes."""
     return path.is_file() and has_conflict(path.read_bytes())
@@ -133,14 +105,18 @@ def write_history(
     *,
     rebuilt_from: Collection[str] = (),
     is_public: IsPublic | None = None,
+    aliases: AliasSettings = _USUAL_KEY,
+    encrypts: bool = False,
 ) -> None:
     """Append the cluster's current state to its history file, atomically; private names in it get aliases.
 
-    With `is_public`, all other values are only in the history's private file.
+    With `is_public`, all other values are only in the history's private part. With `encrypts`, that's in the same
+    file, if the key is strong enough.
     """
     from kubefolio.collect.recording.states import take_state  # noqa: PLC0415  # slow to import
 
-    _append(path, partial(take_state, facts, catalogue), show, rebuilt_from, is_public)
+    take = partial(take_state, facts, catalogue)
+    _append(Path(path), take, show, rebuilt_from, is_public, find_key(aliases), encrypts=encrypts)
 
 
 def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[str] = ()) -> None:
@@ -152,33 +128,44 @@ def write_uptime(path: str | Path, facts: FactSet, *, rebuilt_from: Collection[s
             return None
         return State(facts.observed_at.replace(microsecond=0), cluster_of(facts), uptime=uptime)
 
-    _append(path, take, str, rebuilt_from)
+    _append(Path(path), take, str, rebuilt_from)
+
+
+def take_in_ignored_files(path: Path, aliases: AliasSettings) -> None:
+    """Encrypt into a history what only `.kubefolio/` has, without adding a state. A weak key changes nothing."""
+    key = find_key(aliases)
+    if not (key and is_strong(key)):
+        return
+    stored = StoredHistory(path, key)
+    if stored.has_ignored_files and stored.public:
+        stored.write_encrypted(stored.public, stored.private, stored.hidden)
 
 
 def _append(
-    path: str | Path,
+    path: Path,
     take: Callable[[State | None], State | None],
     show: Show,
     rebuilt_from: Collection[str],
     is_public: IsPublic | None = None,
+    key: bytes | None = None,
+    *,
+    encrypts: bool = False,
 ) -> None:
     """Add a state to a history file. `take` gets the last recorded state, and returns the new one or None.
 
     `show` gives each name's public form, also in earlier lines. Values that `is_public` rejects only go into the
-    history's private file, which Git ignores, and the past of hidden applications moves beside that. If another
-    build changes the history meanwhile, this starts again.
+    history's private part, and so does the past of hidden applications. If another build changes the history
+    meanwhile, this starts again.
 
     It raises SnapshotError if the history is another cluster's, or can't be read or written.
     """
-    content = _read_file(Path(path))
-    stored = list(decode_lines(content, str(path)))
-    private_file = locate_private(Path(path))
-    private = read_lines(private_file) if is_public else []
-    joined = join_private(stored, private, borrows=False)
+    stored = StoredHistory(path, key)
+    encrypts = encrypts and key is not None and is_strong(key)
+    joined = stored.join(borrows=False) if is_public else stored.public
     lines = rename_lines(joined, show)
     past = skim(lines)
     state = take(past[-1] if past else None)
-    hidden = read_lines(locate_hidden(Path(path))) if is_public else []
+    hidden = stored.hidden
     newly_hidden = select_applications(joined, lambda name: not show(name)) if is_public else []
     if state:
         # Only what's listed today comes back. An application that's gone may still be meant to be hidden.
@@ -192,26 +179,21 @@ def _append(
         if _is_latest(state, past):
             lines = add_state(lines, last, state)
     public = [select_public(line, is_public) for line in lines] if is_public else lines
-    if public == stored and not is_in_conflict(Path(path)):  # there's nothing to write
+    has_files_to_take_in = encrypts and stored.has_ignored_files
+    if public == stored.public and not (stored.has_conflict or has_files_to_take_in):  # there's nothing to write
         return
-    try:
-        # The private files come first, so that a full disk can't lose the values that leave the public one.
-        if newly_hidden:
-            end = end_observation(newly_hidden, max(state.at, joined[-1].at) if state else joined[-1].at)
-            ignore_folder(private_file.parent)
-            write_whole(locate_hidden(Path(path)), encode_lines(merge_by_time((*hidden, *newly_hidden, end))))
-        has_private_values = public != lines
-        if has_private_values and _read_file(Path(path)) == content:
-            ignore_folder(private_file.parent)
-            write_whole(private_file, encode_lines(update_private(private, stored, lines, is_public)))
-        encoded = encode_lines(public, content if stored else b"")
-        if not replace_unchanged(Path(path), content, encoded, mode=0o644):  # another build was faster
-            _append(path, take, show, rebuilt_from, is_public)
-        elif _can_merge(Path(path)):
-            merge_by_union(Path(path))
-    except OSError as error:
-        advice = "Free some space" if error.errno == errno.ENOSPC else "Set another path: 'history'"
-        raise SnapshotError(f"{path}: can't be written ({error.strerror}). {advice}") from error
+
+    if newly_hidden:
+        end = end_observation(newly_hidden, max(state.at, joined[-1].at) if state else joined[-1].at)
+        hidden = merge_by_time((*hidden, *newly_hidden, end))
+    private = stored.private
+    if public != lines:
+        private = list(update_private(private, stored.public, lines, is_public))
+    write = stored.write_encrypted if encrypts else stored.write_unencrypted
+    if not write(public, private, hidden):  # another build was faster
+        _append(path, take, show, rebuilt_from, is_public, key, encrypts=encrypts)
+    elif _can_merge(path):
+        merge_by_union(path)
 
 
 def _can_merge(path: Path) -> bool:

@@ -19,9 +19,11 @@ from kubefolio.collect.recording.history import (
     is_other_history,
     read_example_history,
     skim_history,
+    take_in_ignored_files,
     write_history,
     write_uptime,
 )
+from kubefolio.collect.recording.history_key import advise_if_locked, advise_if_unencrypted
 from kubefolio.collect.recording.public_history import (
     choose_public_values,
     describe_committed,
@@ -41,7 +43,7 @@ from kubefolio.facts.problems import failed_sources
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.frozen import frozen
-from kubefolio.support.problems import Problem, ReportProblems, Severity
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
 
 
 @frozen
@@ -60,6 +62,16 @@ class Recorder:
         is_live = any(cluster.is_live for cluster in self.edition.clusters)
         return is_live and may_record(self.project, self.report)
 
+    def take_in_ignored_files(self) -> None:
+        """Encrypt into each committed history what only `.kubefolio/` has, also if this build records nothing."""
+        for cluster in self.edition.clusters:
+            project = self.project.of_cluster(cluster.name)
+            path = Path(project.settings.history)
+            is_due = self.edition.names and not cluster.facts.example and may_be_committed(path, project.folder)
+            if is_due and may_record(project, self.edition, ignore):
+                with _writing_history(self.report):
+                    take_in_ignored_files(path, project.settings.aliases)
+
     def attach_histories(self, *, records: bool) -> Edition:
         """Return the edition with each cluster's history. `records` first adds the live clusters' states."""
         clusters = tuple(self._attach_history(cluster, records=records) for cluster in self.edition.clusters)
@@ -71,7 +83,8 @@ class Recorder:
             return read_example_history()
         if cluster.collected_history:
             return skim_with_collected(cluster.collected_history, settings, self.edition.recall)
-        return skim_history(settings.history, self.edition.recall, with_hidden=cluster.facts.edition == "private")
+        is_private = cluster.facts.edition == "private"
+        return skim_history(settings.history, self.edition.recall, aliases=settings.aliases, with_hidden=is_private)
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history, which is left empty if the file is another cluster's.
@@ -84,6 +97,8 @@ class Recorder:
         facts = cluster.facts
         path = settings.history
         past = self._read_past(cluster, settings)
+        if facts.edition == "private" and not facts.example:  # only its pages show the private part
+            self.report(advise_if_locked(settings))
         had_history = bool(past)
         last_states = past[-2:]
         if is_other_history(past, facts, settings.rebuilt_from):
@@ -96,7 +111,7 @@ class Recorder:
                 del past  # recording reads it again, and years of it are too large to hold twice
                 with _writing_history(self.report):
                     record_state(cluster, project, self.edition, self.wanted, self.report)
-                past = skim_history(path, self.edition.recall)
+                past = skim_history(path, self.edition.recall, aliases=settings.aliases)
             elif facts.edition == "public":
                 self.report([Problem(Severity.ADVICE, f"{path}: nothing is recorded while a source can't be read")])
             elif not has_public_site:
@@ -143,7 +158,21 @@ def record_state(cluster: Cluster, project: Project, edition: Edition, wanted: W
     path = Path(settings.history)
     had_conflict = is_in_conflict(path)
     facts = edition.reword(cluster).facts
-    write_history(path, facts, catalogue, edition.recall, rebuilt_from=settings.rebuilt_from, is_public=is_public)
+    is_committed = may_be_committed(path, project.folder)
+    if is_committed:
+        report(advise_if_locked(settings))
+    write_history(
+        path,
+        facts,
+        catalogue,
+        edition.recall,
+        rebuilt_from=settings.rebuilt_from,
+        is_public=is_public,
+        aliases=settings.aliases,
+        encrypts=is_committed,
+    )
+    if is_committed:
+        report(advise_if_unencrypted(settings))
     if had_conflict:
         command = f"git add {shlex.quote(path.name)}"
         text = f"{path.name}: had a merge conflict, and now has the days of both sides. Run: {command}"

@@ -27,8 +27,8 @@ from kubefolio.facts.track_record import withhold_recorded
 from kubefolio.support.language import tr
 from kubefolio.support.versions import find_direction
 
-SCHEMA = 7
-"""Version of the format, in the first line. Up to 1.0.0 there was none; 4 and 5 add to 3, 6 adds IDs, and 7 gaps."""
+SCHEMA = 8
+"""Version of the format. Up to 1.0.0 there was none; 4 and 5 add to 3, 6 adds IDs, 7 gaps, and 8 encrypted lines."""
 
 Values = dict[str, str | int | float | None]
 SOME = "some"

@@ -1,4 +1,4 @@
-"""A history in two files: the one that's committed lacks some values, and a private one has them for the same times."""
+"""A history in two parts: the public one lacks some values, and the private one has them for the same times."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def select_public(line: State, is_public: IsPublic) -> State:
 
 
 def join_private(lines: list[State], private: Sequence[State], *, borrows: bool = True) -> list[State]:
-    """Return the lines of a history with the values of its private file.
+    """Return the lines of a history with the values of its private part.
 
     With `borrows`, a line that another computer recorded gets the measures that this one saw on the same day.
     """
@@ -53,7 +53,7 @@ def join_private(lines: list[State], private: Sequence[State], *, borrows: bool 
 
 
 def _pair(lines: Sequence[State], private: Sequence[State]) -> Iterator[tuple[State, Sequence[State]]]:
-    """Yield each line with the private lines that lead to its own; none if the private file lacks its day."""
+    """Yield each line with the private lines that lead to its own; none if the private part lacks its day."""
     committed = {line.at for line in lines}
     by_day = defaultdict[date, list[int]](list)
     for position, line in enumerate(private):
@@ -74,7 +74,7 @@ def _pair(lines: Sequence[State], private: Sequence[State]) -> Iterator[tuple[St
 def update_private(
     private: Sequence[State], before: Iterable[State], after: Iterable[State], is_public: IsPublic | None = None
 ) -> Iterator[State]:
-    """Yield the private file's lines after a change of the history. Those of another branch in Git stay.
+    """Yield the private part's lines after a change of the history. Those of another branch in Git stay.
 
     So do the lines of `before`, until the next change: the history may fail to be written. With `is_public`, lines
     without a private value are left out, since they're another computer's.

@@ -1,0 +1,119 @@
+"""The part of a history that only the alias key opens. It's cut into pieces, of which each is one line of the file.
+
+A piece keeps its bytes until its content changes. So a recording only replaces the piece of its own month, and Git
+merges pieces as it merges other lines. A piece that this key doesn't open is always kept as it is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from io import BytesIO
+from itertools import groupby
+
+import msgspec
+
+from kubefolio.facts.past.hidden_past import merge_by_time
+from kubefolio.facts.past.history import State
+from kubefolio.facts.past.history_file import decode_lines, encode_lines
+from kubefolio.privacy.encryption import AGE_HEADER, decrypt, encrypt
+from kubefolio.support.errors import DamagedSnapshotError, LockedSnapshotError, SnapshotError
+
+
+class Piece(msgspec.Struct, frozen=True, omit_defaults=True):
+    """What one encrypted line has."""
+
+    values: str = ""
+    """One month of the lines with the values that the site hides. Its first line changes the last of another piece."""
+    hidden: str = ""
+    """The lines with the past of hidden applications."""
+    taken_in: tuple[str, ...] = ()
+    """The hashes of files in `.kubefolio/` that the pieces already include."""
+    earlier_keys: tuple[str, ...] = ()
+    """The site's former keys. Another clone may have recorded with one of them, and be merged later."""
+
+
+class EncryptedPart:
+    """The encrypted lines of a history, opened as far as one key allows."""
+
+    def __init__(self, encrypted: Sequence[bytes], key: bytes | None, name: str) -> None:
+        """Open what this key opens. A damaged piece is a SnapshotError that begins with `name`."""
+        self._name = f"{name} (encrypted part)"
+        self._key = key
+        self._opened: dict[bytes, Piece] = {}
+        if key:
+            self._open_with(key, encrypted)
+        self._bytes_by_piece = {piece: data for data, piece in self._opened.items()}
+        self.earlier_keys = sorted({earlier for piece in self._opened.values() for earlier in piece.earlier_keys})
+        for earlier in self.earlier_keys:
+            self._open_with(earlier.encode(), encrypted)
+        self.pieces = [self._opened[data] for data in encrypted if data in self._opened]
+        self.locked = [data for data in encrypted if data not in self._opened]
+        """The lines of other keys."""
+        self.taken_in = {digest for piece in self.pieces for digest in piece.taken_in}
+
+    @property
+    def is_locked(self) -> bool:
+        """Return whether there are encrypted lines, and the key opens none of them."""
+        return bool(self.locked) and not self.pieces
+
+    def _open_with(self, key: bytes, encrypted: Iterable[bytes]) -> None:
+        for data in encrypted:
+            if data not in self._opened and (piece := self._open(data, key)):
+                self._opened[data] = piece
+
+    def _open(self, data: bytes, key: bytes) -> Piece | None:
+        """Return a line's content; None if it's for another key."""
+        damaged = SnapshotError(f"{self._name}: was changed after it was saved. Restore the file from Git")
+        if not data.startswith(AGE_HEADER):
+            raise damaged
+        try:
+            return msgspec.json.decode(decrypt(data, key, self._name), type=Piece)
+        except LockedSnapshotError:
+            return None
+        except (DamagedSnapshotError, msgspec.MsgspecError) as error:
+            raise damaged from error
+
+    def read_values(self) -> list[State]:
+        """Return the lines with the values that the site hides, with those of all computers in the order of time."""
+        return list(decode_lines(self._join_values(), self._name))
+
+    def read_hidden(self) -> list[State]:
+        """Return the past of hidden applications."""
+        texts = (piece.hidden.encode() for piece in self.pieces)
+        return merge_by_time(line for text in texts for line in decode_lines(text, self._name))
+
+    def _join_values(self) -> bytes:
+        return "".join(piece.values for piece in self.pieces).encode()
+
+    def replace(self, values: Sequence[State], hidden: Sequence[State], taken_in: Iterable[str]) -> list[bytes]:
+        """Return the encrypted lines for this content, after those of other keys."""
+        assert self._key  # noqa: S101  # the caller has seen that it can encrypt
+        pieces = (
+            Piece(taken_in=tuple(sorted({*self.taken_in, *taken_in})), earlier_keys=tuple(self.earlier_keys)),
+            Piece(hidden=encode_lines(hidden).decode()),
+            *_cut_by_month(values, encode_lines(values, self._join_values())),
+        )
+        own = [self._bytes_by_piece.get(piece) or _encrypt(piece, self._key) for piece in pieces if piece != Piece()]
+        return [*self.locked, *own]
+
+    def change_key(self, new_key: bytes, translate: Callable[[str], str]) -> list[bytes]:
+        """Return the encrypted lines, with each that was opened now for a new key. `translate` changes the aliases."""
+        if not (self._key and self.pieces):
+            return self.locked
+        translated = (
+            msgspec.structs.replace(piece, values=translate(piece.values), hidden=translate(piece.hidden))
+            for piece in self.pieces
+        )
+        pieces = (Piece(earlier_keys=(self._key.decode(),)), *translated)
+        return [*self.locked, *(_encrypt(piece, new_key) for piece in pieces)]
+
+
+def _cut_by_month(lines: Sequence[State], text: bytes) -> Iterator[Piece]:
+    """Yield the text of these lines in pieces. A piece for each line would be mostly the header of its encryption."""
+    months = ((line.at.year, line.at.month) for line in lines)
+    for _month, rows in groupby(zip(months, BytesIO(text), strict=True), key=lambda row: row[0]):
+        yield Piece(values=b"".join(line for _, line in rows).decode())
+
+
+def _encrypt(piece: Piece, key: bytes) -> bytes:
+    return encrypt(msgspec.json.encode(piece), key, "the history")
