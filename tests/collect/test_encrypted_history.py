@@ -336,3 +336,18 @@ def test_a_build_from_a_snapshot_takes_in_the_ignored_file(site, monkeypatch):
     site.run("build", "--no-strict", "--from", "../elsewhere.json")
     shutil.rmtree(".kubefolio")
     assert site.list_days_with_totals() == [True]
+
+
+@pytest.mark.slow
+@pytest.mark.comparison
+def test_a_site_that_was_never_reviewed_records_only_with_the_key_of_its_history(site, monkeypatch):
+    site.build(0)
+    before = HISTORY.read_bytes()
+    monkeypatch.setenv(KEY, OTHER_KEY)
+    assert "another alias key than history.jsonl was made with" in site.build(1)
+    assert "go on with a new one: kubefolio review" in site.run("snapshot", code=2)
+    assert HISTORY.read_bytes() == before
+
+    site.run("review", "--yes")
+    site.build(1)
+    assert site.list_days_with_totals() == [False, True]

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 from pathlib import Path
 
 from kubefolio.collect.options import PrivacyOptions
 from kubefolio.collect.reading.collected import list_encrypted, read_branch, read_encrypted
+from kubefolio.collect.recording.stored_history import read_file
+from kubefolio.facts.past.history_file import decode_encrypted
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.privacy.aliases import (
     KEY,
@@ -38,15 +40,18 @@ class _Evidence:
     """What makes the site forget that key."""
 
 
-def refuse_foreign_key(settings: PrivacyOptions, outcome: str) -> None:
+def refuse_foreign_key(settings: PrivacyOptions, outcome: str, histories: Iterable[Path] = ()) -> None:
     """Raise a SettingsError, which begins with `outcome`, unless this computer's key may write the site's files."""
-    if problem := describe_foreign_key(settings):
+    if problem := describe_foreign_key(settings, histories):
         raise SettingsError(f"{outcome}: {problem}")
 
 
-def describe_foreign_key(settings: PrivacyOptions) -> str:
-    """Return what to do if the site has a key, and this computer has another or none. This never creates one."""
-    evidence = _find_evidence(settings)
+def describe_foreign_key(settings: PrivacyOptions, histories: Iterable[Path] = ()) -> str:
+    """Return what to do if the site has a key, and this computer has another or none. This never creates one.
+
+    `histories` are those that would be recorded in. They only tell the site's key if no other file does.
+    """
+    evidence = _find_evidence(settings) or _find_in_histories(histories)
     if not evidence:
         return ""
     aliases = settings.aliases
@@ -89,3 +94,16 @@ def _find_evidence(settings: PrivacyOptions) -> _Evidence | None:
         branch, _ = read_branch(files[0])
         name += f" on {branch}"
     return _Evidence(name, fits, f"If the key is lost, also delete {name}, with any days that only it has")
+
+
+def _find_in_histories(histories: Iterable[Path]) -> _Evidence | None:
+    """Return the first history with encrypted lines. A review names a new key in `public.yml`, which then counts."""
+    for history in histories:
+        if lines := decode_encrypted(read_file(history), str(history)):
+            to_start_anew = "If the key is lost, go on with a new one: kubefolio review"
+            return _Evidence(history.name, partial(_opens_any, lines), to_start_anew)
+    return None
+
+
+def _opens_any(encrypted: Iterable[bytes], key: bytes) -> bool:
+    return any(is_encrypted_with(data, key) for data in encrypted)

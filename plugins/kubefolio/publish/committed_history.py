@@ -8,7 +8,6 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.config.project import Project
-from kubefolio.config.settings import Settings
 from kubefolio.support.files import create_whole
 
 
@@ -16,14 +15,9 @@ def copy_committed_history(project: Project) -> None:
     """Copy each cluster's history from the site's folder to where `$KUBEFOLIO_HISTORY` says, unless one is there."""
     settings = project.settings
     committed = msgspec.structs.replace(settings, history=str(project.committed_history))
-    for in_git, cluster in zip(_list_clusters(committed), _list_clusters(settings), strict=True):
+    for in_git, cluster in zip(committed.list_clusters(), settings.list_clusters(), strict=True):
         source = Path(in_git.history)
         target = Path(cluster.history)
         with suppress(OSError):  # the build warns that it can't record there
             if source.is_file() and not target.exists():
                 create_whole(target, source.read_bytes(), mode=0o644)
-
-
-def _list_clusters(settings: Settings) -> list[Settings]:
-    """Return the settings of each cluster. A site without the `clusters` option has one, with the site's settings."""
-    return [settings.of_cluster(name) for name in settings.clusters] or [settings]

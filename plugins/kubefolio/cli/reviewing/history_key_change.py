@@ -32,7 +32,7 @@ def open_with_found_key(settings: Settings, old_key: bytes) -> ResultLine | None
     key = find_key(settings.aliases)
     if not (key and is_strong(key) and has_fingerprint(settings.decisions.key, key)):
         return None
-    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    clusters = settings.list_clusters()
     files = {}
     for history in (Path(cluster.history) for cluster in clusters):
         if EncryptedPart(_open(history, key).locked, old_key, str(history)).pieces:

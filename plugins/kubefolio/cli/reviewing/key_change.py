@@ -106,7 +106,7 @@ def change_key(old_file: Path) -> list[ResultLine]:
     table |= read_table(settings.aliases)
     for alias, name in table.items():
         translation.add_alias(alias, str(name))
-    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    clusters = settings.list_clusters()
     if old_key:
         for cluster in clusters:
             _learn_names(replace(project, settings=cluster), translation, table.values())

@@ -68,7 +68,7 @@ class Recorder:
             project = self.project.of_cluster(cluster.name)
             path = Path(project.settings.history)
             is_due = self.edition.names and not cluster.facts.example and may_be_committed(path, project.folder)
-            if is_due and may_record(project, self.edition, ignore):
+            if is_due and may_record(project, ignore):
                 with _writing_history(self.report):
                     take_in_ignored_files(path, project.settings.aliases)
 
@@ -138,7 +138,8 @@ def may_record(project: Project, report: ReportProblems) -> bool:
     """
     settings = project.settings
     history = Path(settings.history)
-    if may_be_committed(history, project.folder) and (problem := describe_foreign_key(settings)):
+    histories = (Path(cluster.history) for cluster in settings.list_clusters())
+    if may_be_committed(history, project.folder) and (problem := describe_foreign_key(settings, histories)):
         is_public = settings.edition == "public"  # the private site has no aliases, so it's right with any key
         report([Problem(Severity.ADVICE, f"{history.name}: nothing is recorded: {problem}", is_counted=is_public)])
         return False
