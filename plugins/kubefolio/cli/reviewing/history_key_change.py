@@ -33,7 +33,7 @@ def open_with_found_key(settings: Settings, old_key: bytes) -> ResultLine | None
     if not (key and is_strong(key) and has_fingerprint(settings.decisions.key, key)):
         return None
     clusters = settings.list_clusters()
-    files = {}
+    files: dict[Path, bytes] = {}
     for history in (Path(cluster.history) for cluster in clusters):
         if EncryptedPart(_open(history, key).locked, old_key, str(history)).pieces:
             files.update(translate_history(history, old_key, key))
