@@ -28,6 +28,7 @@ from kubefolio.collect.recording.history import read_example_history, skim_histo
 from kubefolio.collect.recording.states import take_state
 from kubefolio.collect.stated.stated_applications import state_applications
 from kubefolio.collect.stated.stated_dependencies import state_dependencies
+from kubefolio.collect.stated.stated_exposure import add_exposure
 from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings, SourcesSettings, choose_texts
 from kubefolio.facts.base import Missing
@@ -45,7 +46,7 @@ from kubefolio.model.access import Access, find_access, is_opened
 from kubefolio.model.applications import Application, list_copies, list_with_apart
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
-from kubefolio.model.zones import has_only_git, state_exposure
+from kubefolio.model.zones import has_only_git
 from kubefolio.privacy.aliases import KEY, explain_key
 from kubefolio.privacy.encryption import is_encrypted_with
 from kubefolio.rendering.components.condition import describe_condition
@@ -169,7 +170,7 @@ class Side(NamedTuple):
 
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
     facts = state_applications(facts, settings.applications, clusters=settings.cluster_names)
-    facts = state_exposure(facts, settings.exposure)
+    facts = add_exposure(facts, settings)
     name_filter = choose_name_filter(settings, facts, ignore)
     return state_dependencies(
         facts, settings.dependencies, may_be_old=True, name_filter=name_filter, clusters=settings.cluster_names

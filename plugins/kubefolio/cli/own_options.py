@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
+from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -57,7 +58,14 @@ def to_option(exposure: StatedExposure) -> dict[str, Any]:
         option["unknown"] = list(exposure.unknown)
     if exposure.others != "network":
         option["others"] = exposure.others
+    if exposure.key:
+        option["key"] = exposure.key
     return option
+
+
+def explain_aliases(name_by_alias: Mapping[str, str]) -> list[str]:
+    """Return a line for each alias in `exposure`, with what it stands for."""
+    return [f"{alias} is {name}" for alias, name in name_by_alias.items()]
 
 
 def describe_edit(edit: Edit) -> ResultLine:

@@ -84,7 +84,10 @@ def _add_statements(
     is_unattended = policy.stays_online
 
     name_filter = choose_name_filter(settings, cluster.facts, report)
-    facts = add_statements(cluster.facts, settings, report=report, is_unattended=is_unattended, name_filter=name_filter)
+    earlier = [reading.fallback] if reading.fallback else []
+    facts = add_statements(
+        cluster.facts, settings, report=report, is_unattended=is_unattended, name_filter=name_filter, earlier=earlier
+    )
     cluster = replace(cluster, facts=facts, has_real_names=has_real_names(facts))
 
     # The owner's options may name something that is newer than earlier data, which is no mistake.

@@ -26,12 +26,14 @@ class NameSurvey:
     """The private values that the scan would look for."""
     show_by_mark: Mapping[Mark, Callable[[str], str]]
     """For each kind of text, such as a host, the function that returns its public form."""
+    shown: tuple[FactSet, ...]
+    """The facts that have these names."""
 
 
 def survey_names(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: ReportProblems = ignore) -> NameSurvey:
     """Return the names in the facts of all clusters. This checks the alias key, and creates one if there's none."""
     redactor = make_redactor(settings, shown, report)
-    return NameSurvey(redactor.names, redactor.known_values, redactor.texts.by_mark)
+    return NameSurvey(redactor.names, redactor.known_values, redactor.texts.by_mark, shown)
 
 
 def list_scan_names(settings: PrivacyOptions, facts: FactSet) -> ScanNames:

@@ -39,8 +39,12 @@ class PrivacyOptions(Protocol):
 
 
 class Statements(Protocol):
-    """What the owner says about a cluster, where no object shows it."""
+    """What the owner says about a cluster, where no object shows it, and the key of the aliases in that."""
 
+    @property
+    def aliases(self) -> AliasSettings: ...
+    @property
+    def public(self) -> Decisions | None: ...
     @property
     def exposure(self) -> StatedExposure | None: ...
     @property

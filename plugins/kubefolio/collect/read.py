@@ -27,6 +27,7 @@ from kubefolio.collect.reading.track_record import add_track_record, advise_on_t
 from kubefolio.collect.reading.without_waiting import complete_snapshot, read_without_waiting
 from kubefolio.collect.recording.recall import recall_uptime
 from kubefolio.collect.recording.traffic import keep_private_traffic
+from kubefolio.collect.stated.stated_exposure import resolve_exposure
 from kubefolio.collect.wanted import NOTHING_MORE, Wanted
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, SourcesSettings
@@ -379,7 +380,7 @@ def read_live(
         report,
         recall=recall if settings.history else None,
         splits=settings.applications.splits,
-        exposure=settings.exposure,
+        find_exposure=lambda cluster: resolve_exposure(cluster, settings, key=wanted.old_key),
         kinds=settings.kinds,
     )
     keep_private_traffic(settings, facts)

@@ -23,6 +23,8 @@ class Wanted:
     """Returns those of them that visitors are certain to see."""
     fingerprint: Callable[[str], str] | None = None
     """Returns what stands for a probe or a Service in the history, if the alias key shouldn't decide that."""
+    old_key: bytes | None = field(default=None, repr=False)
+    """The key of the aliases in `exposure`, while it's being replaced."""
 
 
 NOTHING_MORE = Wanted()

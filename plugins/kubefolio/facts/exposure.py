@@ -21,7 +21,7 @@ Clients = Literal["any", "private", "listed"]
 
 _ENTRY = re.compile(
     r"\*|nodes|(gateway|service|workload)(/[^/\s,]+){1,2}|(class|entrypoint|router)/[^/\s,]+|[^/\s,:]+\.[^/\s,:]+"
-    r"|[^@]+@(gateway|class|entrypoint|router)/.+",
+    r"|[^@]+@(gateway|class|entrypoint|router)/.+|(name|hidden)-[b-z2-9]{7}",
     re.IGNORECASE,
 )
 
@@ -89,6 +89,8 @@ class StatedExposure(msgspec.Struct, frozen=True, forbid_unknown_fields=True, om
     """What you haven't sorted into the other lists yet. Being left out of `internet` doesn't make it private."""
     others: Private[Literal["network", "unknown"]] = "network"
     """With `unknown`, a way in that no entry names is not known, even at a private address."""
+    key: Private[str] = ""
+    """Identifies the alias key, if entries have aliases. It's no secret, and `kubefolio init` writes it."""
 
     @property
     def entries(self) -> tuple[str, ...]:

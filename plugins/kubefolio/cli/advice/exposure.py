@@ -11,21 +11,24 @@ import json
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 
-from kubefolio.cli.own_options import place_line
+from kubefolio.cli.own_options import explain_aliases, place_line
 from kubefolio.cli.terminal.finding import ResultLine
 from kubefolio.cli.terminal.output import count, shorten
+from kubefolio.collect.stated.concealed_exposure import conceal_exposure
+from kubefolio.config.settings import Settings
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.exposure import Way
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, applications, list_apart
 from kubefolio.model.exposure import can_rule_out_internet, find_exposure_gap
-from kubefolio.model.reach.statements import format_option, name_entry
-from kubefolio.model.reach.suggestions import is_local_host, suggest_option
+from kubefolio.model.reach.statements import format_option, format_stated, name_entry
+from kubefolio.model.reach.suggestions import is_local_host, suggest_exposure
 from kubefolio.model.reach.upstreams import ABOUT_PROXIES, BEHIND_PRIVATE_PROXY, BEHIND_PROXY
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, survey_of
 from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.sources.kubernetes.tunnels import list_connectors
+from kubefolio.support.errors import SettingsError
 
 MAX_NAMED = 8
 """How many hosts, routes or entries a message lists."""
@@ -33,7 +36,12 @@ _HOW_TO_NAME_SERVICE = "If a tunnel leads straight to a Service, write service/N
 
 
 def examine_exposure(
-    facts: FactSet, area: str, *, can_ask_tunnels: bool = False, can_tick: bool = False
+    facts: FactSet,
+    area: str,
+    *,
+    settings: Settings | None = None,
+    can_ask_tunnels: bool = False,
+    can_tick: bool = False,
 ) -> Iterator[ResultLine]:
     """Yield `doctor`'s findings on one cluster: rejected routes, wrong entries in `exposure`, and unknown exposure.
 
@@ -50,7 +58,11 @@ def examine_exposure(
         yield ResultLine("warning", text, area)
 
     if _find_unsettled(facts):  # the option would settle who reaches these applications
-        yield ResultLine("warning", _advise_option(facts, can_ask_tunnels=can_ask_tunnels, can_tick=can_tick), area)
+        try:
+            advice = _advise_option(facts, settings or Settings(), can_ask_tunnels=can_ask_tunnels, can_tick=can_tick)
+        except SettingsError as error:  # the line needs the site's alias key
+            advice = f"{_count_unknown_applications(facts)}\n{error}"
+        yield ResultLine("warning", advice, area)
     elif reason := _find_reason_for_unknown(facts):  # no option would help, so there's only the reason to give
         yield ResultLine("skipped", f"not known for every application: {reason.missing}", area)
     elif _lacks_empty_list(facts):
@@ -129,14 +141,15 @@ def _find_reason_for_unknown(facts: FactSet) -> Missing | None:
     return None
 
 
-def _advise_option(facts: FactSet, *, can_ask_tunnels: bool, can_tick: bool) -> str:
+def _advise_option(facts: FactSet, settings: Settings, *, can_ask_tunnels: bool, can_tick: bool) -> str:
     """Return a message on the applications whose exposure isn't known, which ends with an `exposure` line to complete.
 
     That line lists the entries in question under `unknown`, so pasting it unchanged calls nothing public or private.
     `can_ask_tunnels` allows the advice to read cloudflared's rules, and `can_tick` the advice to answer in `init`.
     """
     unknown_ways = _list_unknown_ways(facts)
-    where_and_line = place_line(suggest_option(locate(facts), unknown_ways))
+    suggested = conceal_exposure(suggest_exposure(locate(facts), unknown_ways), (facts,), settings)
+    where_and_line = place_line(format_stated(suggested.option))
     lines = [_count_unknown_applications(facts)]
     lines += _name_services_behind_proxies(unknown_ways)
 
@@ -152,6 +165,7 @@ def _advise_option(facts: FactSet, *, can_ask_tunnels: bool, can_tick: bool) -> 
 
     if facts.exposure is not None and facts.exposure.internet is None:  # entries under `network` alone confirm no list
         lines.append("If the internet reaches nothing, add this to 'exposure': internet: []")
+    lines += explain_aliases(suggested.name_by_alias)
     instruction = f"each entry from 'unknown' to 'internet' or 'network', and put this line {where_and_line}"
     if can_tick:
         lines.append("To tick what the internet reaches in a list, type: kubefolio init")

@@ -36,12 +36,12 @@ from kubefolio.cli.deploy.writers.vendor import list_deployed_wheels
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.read import read_without_saving
+from kubefolio.collect.stated.stated_exposure import add_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.config.project import describe_project
 from kubefolio.config.settings import Settings, SourcesSettings
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import PUBLIC_FILE
-from kubefolio.model.zones import state_exposure
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 
 AFTER_CORRECTING = "kubefolio doctor --deploy  # once you've corrected the first error"
@@ -139,7 +139,7 @@ def _read_cluster(settings: Settings, *, with_git: bool) -> FactSet:
     sources = SourcesSettings(cluster, settings.sources.gitops if with_git else None)
     with working("Reading"):
         facts = read_without_saving(describe_project(CONFIG, settings), sources)
-    return state_exposure(facts, settings.exposure)
+    return add_exposure(facts, settings)
 
 
 def _has_error(findings: list[ResultLine]) -> bool:

@@ -20,15 +20,19 @@ from kubefolio.collect.name_survey import survey_with_old_key
 from kubefolio.collect.policy import UNSAVED
 from kubefolio.collect.read import read_clusters
 from kubefolio.collect.recording.recall import fingerprint_uptime
+from kubefolio.collect.stated.stated_exposure import list_candidates, resolve_exposure
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.collect.wanted import Wanted
+from kubefolio.config.mkdocs_yml import list_config_files, list_inherited
 from kubefolio.config.overrides import override
 from kubefolio.config.project import Project, load_project
 from kubefolio.config.settings import Settings
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import refuse_unread
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted, read_snapshot
 from kubefolio.measures import load_catalogue
+from kubefolio.model.zones import state_exposure
 from kubefolio.privacy.aliases import (
     ALIAS,
     ALPHABET,
@@ -46,6 +50,7 @@ from kubefolio.privacy.aliases import (
 )
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.encryption import decrypt, encrypt, is_encrypted_with, refuse_weak_key
+from kubefolio.privacy.entry_aliases import find_names, list_aliases, take_letters
 from kubefolio.privacy.key_mistakes import explain_mishandled_key
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import key_of
@@ -67,27 +72,32 @@ class _Translation:
         self.old_key = old_key
         self.new_key = new_key
         self._new_by_old: dict[str, str] = {}
+        self._fingerprinted: dict[str, str] = {}
 
     def add_alias(self, old_alias: str, name: str) -> None:
         new_alias = Aliases(self.new_key, {}).code(name)
-        self._new_by_old[_take_letters(old_alias)] = _take_letters(new_alias)
+        self._new_by_old[take_letters(old_alias)] = take_letters(new_alias)
 
     def add_names(self, names: Iterable[str]) -> None:
         for name in names:
             self.add_alias(Aliases(self.old_key, {}).code(name), name)
 
     def fingerprint(self, text: str) -> str:
-        """Return the old fingerprint of a probe or a Service, and note its new one."""
+        """Return the old fingerprint of a probe or a Service, and note its text."""
         old = fingerprint_uptime(self.old_key, text)
-        self._new_by_old[old] = fingerprint_uptime(self.new_key, text)
+        self._fingerprinted[old] = text
         return old
+
+    def add_fingerprints(self) -> None:
+        """Work out the new fingerprints. Their texts may have the aliases in `exposure`, so those come first."""
+        for old, text in self._fingerprinted.items():
+            self._new_by_old[old] = fingerprint_uptime(self.new_key, self.apply(text))
+
+    def add_key(self, old_fingerprint: str) -> None:
+        self._new_by_old[take_letters(old_fingerprint)] = take_letters(Aliases(self.new_key, {}).identify_key())
 
     def apply(self, text: str) -> str:
         return _KEYED.sub(lambda match: self._new_by_old.get(match[0], match[0]), text)
-
-
-def _take_letters(alias: str) -> str:
-    return alias.partition("-")[2].removesuffix(".example")
 
 
 def change_key(old_file: Path) -> list[ResultLine]:
@@ -103,6 +113,8 @@ def change_key(old_file: Path) -> list[ResultLine]:
     new_key = _choose_new_key(settings, old_file, old_key, notices)
 
     translation = _Translation(old_key, new_key)
+    for stated in _list_exposures(settings):
+        translation.add_key(stated.key or settings.decisions.key)
     table |= read_table(settings.aliases)
     for alias, name in table.items():
         translation.add_alias(alias, str(name))
@@ -112,6 +124,8 @@ def change_key(old_file: Path) -> list[ResultLine]:
             _learn_names(replace(project, settings=cluster), translation, table.values())
 
     files = dict(_translate_choices(settings, translation))
+    files.update(_translate_exposure(settings, translation))
+    translation.add_fingerprints()
     for cluster in clusters:
         files.update(_translate_data(cluster, translation))
     write_table({translation.apply(alias): name for alias, name in table.items()}, table_path(settings.aliases))
@@ -146,7 +160,7 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
     """Return this computer's key, which is created if there's none. Refuse keys that don't fit the site."""
     if has_key(settings.aliases):
         key = read_key(settings.aliases, ignore)
-        if key == old_key or has_fingerprint(settings.decisions.key, key):
+        if key == old_key or has_fingerprint(_find_old_fingerprint(settings), key):
             raise SettingsError(
                 f"{FILE} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
                 "To replace a snapshot of an earlier key: kubefolio snapshot --accept-loss"
@@ -162,7 +176,7 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
 
 def _refuse_wrong_old_key(settings: Settings, old_file: Path, old_key: bytes) -> None:
     """Refuse a key that `public.yml` wasn't reviewed with. If that has no fingerprint, a snapshot may tell."""
-    if reviewed_with := settings.decisions.key:
+    if reviewed_with := _find_old_fingerprint(settings):
         fits = partial(has_fingerprint, reviewed_with)
         if not fits(old_key):
             other_file = f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file"
@@ -180,7 +194,12 @@ def _list_encrypted(settings: Settings) -> list[Path]:
 def _learn_names(project: Project, translation: _Translation, in_table: Iterable[str]) -> None:
     """Redact the cluster with the old key, to see what each alias stood for."""
     settings = project.settings
-    facts = add_statements(_read_cluster(project, translation), settings, may_be_old=True, is_unattended=True)
+    facts = _read_cluster(project, translation)
+    in_exposure = find_names(list_aliases(settings.exposure), translation.old_key, list_candidates(facts))
+    translation.add_names(chain(in_exposure.values(), map(key_of, in_exposure.values())))
+    facts = state_exposure(facts, resolve_exposure(facts, settings, key=translation.old_key))
+    without_exposure = project.with_settings(exposure=None).settings
+    facts = add_statements(facts, without_exposure, may_be_old=True, is_unattended=True)
     names, name_by_alias = survey_with_old_key(settings.decisions, translation.old_key, facts)
     translation.add_names(name_by_alias.values())
     translation.add_names(map(key_of, chain(names.own, *names.found.values())))
@@ -197,7 +216,11 @@ def _read_cluster(project: Project, translation: _Translation) -> FactSet:
         is_plain = settings.snapshot and not is_encrypted(settings.snapshot)
         return read_snapshot(Path(str(settings.snapshot))) if is_plain else FactSet()
 
-    wanted = Wanted(load_catalogue(settings.measures, settings.standard), fingerprint=translation.fingerprint)
+    wanted = Wanted(
+        load_catalogue(settings.measures, settings.standard),
+        fingerprint=translation.fingerprint,
+        old_key=translation.old_key,
+    )
     problems: list[Problem] = []
     with working("Reading"):
         (reading,) = read_clusters(project, wanted, UNSAVED, problems.extend)
@@ -219,6 +242,31 @@ def _translate_choices(settings: Settings, translation: _Translation) -> Iterato
         if decisions.key:
             text = text.replace(decisions.key, Aliases(translation.new_key, {}).identify_key())
         yield file, text.encode()
+
+
+def _list_exposures(settings: Settings) -> list[StatedExposure]:
+    """Return the site's `exposure` and those of its clusters, if they have aliases."""
+    written = (settings.exposure, *(cluster.exposure for cluster in settings.clusters.values()))
+    return [stated for stated in written if stated and list_aliases(stated)]
+
+
+def _find_old_fingerprint(settings: Settings) -> str:
+    """Return what identifies the key that the site's files have; empty if none says."""
+    fingerprints = (settings.decisions.key, *(stated.key for stated in _list_exposures(settings)))
+    return next(filter(None, fingerprints), "")
+
+
+def _translate_exposure(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
+    """Yield each file of the configuration that has aliases. One that stayed would make an exposed host private."""
+    aliases = dict.fromkeys(chain.from_iterable(map(list_aliases, _list_exposures(settings))))
+    if unknown := [alias for alias in aliases if translation.apply(alias) == alias]:
+        advice = "Replace each by its real name, or delete its entry if that's gone. Then run this again"
+        raise SettingsError(f"exposure: can't tell what's behind {', '.join(unknown)}. {advice}")
+    for config in list_config_files(CONFIG.parent) if aliases else ():
+        for file in (config, *list_inherited(config)):
+            text = file.read_bytes().decode(errors="surrogateescape")  # keeps its line ends and byte order mark
+            if (translated := translation.apply(text)) != text:
+                yield file, translated.encode(errors="surrogateescape")
 
 
 def _translate_data(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:

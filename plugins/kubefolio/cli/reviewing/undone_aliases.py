@@ -12,11 +12,14 @@ from kubefolio.cli.deploy.writers.layout import read_if_there
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.terminal.output import ResultLine, shorten
 from kubefolio.collect.name_survey import NameSurvey
+from kubefolio.collect.stated.concealed_exposure import conceal_exposure
 from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.model.reach.statements import format_stated
+from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.findings import conceal_in_path
 from kubefolio.privacy.names import Names, key_of, list_key_runs
@@ -60,26 +63,24 @@ def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[ResultLin
 
 
 def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[ResultLine]:
-    """Yield a warning about the entries of `exposure` with a host or a name that the public site doesn't show."""
-    answers = _list_answers(settings)
-    entries = dict.fromkeys(entry for stated in answers for entry in stated.entries)
+    """Yield a warning for each `exposure` with a host or a name that the public site doesn't show."""
     titles = _list_private_titles(survey.names)
-    private = [entry for entry in entries if _has_private_part(entry, survey) or _find_names(entry, titles)]
-    if not private:
-        return
     file = next((file for file, _ in find_options(CONFIG)), CONFIG)
-    listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
-    lines = [
-        f"The option exposure in {file} has names that your site keeps private: {listed}.",
-        "If the repository is public, remove those entries before you push. Earlier commits keep them.",
-    ]
-    if all(stated.others == "unknown" for stated in answers):
-        lines.append("Pages then only show what objects and the other entries tell, or else that it's not known.")
-    else:
-        lines.append("Add `others: unknown` then, or what the internet reaches may be shown as private.")
-    for stated in answers:
-        lines += _offer_gateways(stated, private, survey)
-    yield ResultLine("warning", "\n".join(lines))
+    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    for stated, cluster in {cluster.exposure: cluster for cluster in clusters}.items():
+        entries = dict.fromkeys(stated.entries if stated else ())
+        private = [entry for entry in entries if _has_private_part(entry, survey) or _find_names(entry, titles)]
+        if not (stated and private):
+            continue
+        listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
+        lines = [f"The option exposure in {file} has names that your site keeps private: {listed}."]
+        concealed = conceal_exposure(stated, survey.shown, cluster)
+        if concealed.name_by_alias:
+            lines.append("If the repository is public, use this line instead. Earlier commits keep the names.")
+            lines.append(format_stated(concealed.option))
+        else:
+            lines.append("Your cluster has no such names, so they can't have aliases. Earlier commits keep them.")
+        yield ResultLine("warning", "\n".join(lines))
 
 
 def _list_private_titles(names: Names) -> frozenset[str]:
@@ -91,20 +92,6 @@ def _list_answers(settings: Settings) -> list[StatedExposure]:
     return [cluster.exposure for cluster in clusters if cluster.exposure]
 
 
-def _offer_gateways(stated: StatedExposure, private: Collection[str], survey: NameSurvey) -> Iterator[str]:
-    """Yield how the entry of a gateway can replace those of its private hosts, and leave its public hosts public."""
-    internet = stated.internet or ()
-    gateways = dict.fromkeys(entry.partition("@")[2] for entry in stated.network if entry in private)
-    for gateway in filter(None, gateways):
-        if gateway in internet or _has_private_part(gateway, survey):
-            continue
-        may_be_behind = (entry for entry in internet if entry.endswith(f"@{gateway}") or "/" not in entry)
-        yield f"To keep the map as it is, list {gateway} under network, in place of its hosts there."
-        yield "Each of its hosts then counts as private, even a new one, unless you list it under internet."
-        if any(entry in private for entry in may_be_behind):
-            yield "The hosts under internet must stay listed, so publish them first: kubefolio review --all"
-
-
 def _without(entries: Collection[str], line: str) -> str:
     """Return a line of YAML without these values."""
     return _VALUE.sub(lambda value: "" if value[0] in entries else value[0], line)
@@ -114,7 +101,7 @@ def _has_private_part(entry: str, survey: NameSurvey) -> bool:
     """Return whether pages would replace a part of an entry like `a.example.com@gateway/edge/internal`."""
     for part in re.split("[@/]", entry):
         show = survey.show_by_mark[Mark.HOST if "." in part else Mark.NAME]
-        if show(part) != part:
+        if not ALIAS.search(part) and show(part) != part:
             return True
     return False
 

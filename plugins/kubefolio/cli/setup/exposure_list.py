@@ -15,7 +15,7 @@ from kubefolio.support.terminal import plain
 
 _IF_UNTICKED = "The rest then counts as private."
 _FORWARDED = "If your router forwards a port, tick the gateway: whoever reaches that port can request all its hosts."
-_SAVED = "Your answer is saved in your configuration with real names. It may name unticked or hidden applications too."
+_SAVED = "Your answer is saved in your configuration, with aliases for private hosts and names."
 
 
 class _Checklist:

@@ -17,12 +17,14 @@ from kubefolio.cli.setup.writers.join.engine import find_engines
 from kubefolio.cli.setup.writers.join.home import plan_stack
 from kubefolio.cli.setup.writers.starter import name_cluster
 from kubefolio.cli.terminal.output import ResultLine, choose
-from kubefolio.config.load import parse_settings
+from kubefolio.collect.stated.concealed_exposure import conceal_exposure
+from kubefolio.config.load import load_settings, parse_settings
 from kubefolio.config.mkdocs_yml import GUARD, PLUGIN, list_config_files, list_plugins, read_config, read_config_file
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.settings import Settings
 from kubefolio.config.zensical_toml import ZENSICAL_FILE
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.factset import FactSet
 from kubefolio.privacy.decisions import FILE
 from kubefolio.support.files import package_path
 from kubefolio.support.mermaid import may_have_diagram
@@ -48,6 +50,7 @@ def join_site(
     asks: bool = False,
     tunnels: Sequence[str] = (),
     exposure: StatedExposure | None = None,
+    facts: FactSet | None = None,
     gets_recipe: bool = False,
 ) -> list[ResultLine]:
     """Add kubefolio to a site, and return what changed.
@@ -65,7 +68,9 @@ def join_site(
     if tunnels:
         options["sources"]["kubernetes"] = name_cluster(options["sources"]["kubernetes"], tunnels)
     if exposure:
-        options["exposure"] = to_option(exposure)
+        options["exposure"] = to_option(
+            conceal_exposure(exposure, (facts or FactSet(),), load_settings(folder / CONFIG, {})).option
+        )
     parse_settings(options, folder)  # nothing is saved that the next command would refuse
     edits = plan_edits(folder, options)
     if not (folder / FILE).exists():

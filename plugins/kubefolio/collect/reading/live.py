@@ -77,12 +77,12 @@ def read_sources(
     *,
     recall: Callable[[FactSet], Memory] | None = None,
     splits: tuple[Split, ...] = (),
-    exposure: StatedExposure | None = None,
+    find_exposure: Callable[[FactSet], StatedExposure | None] = lambda _: None,
     kinds: Sequence[str] = (),
 ) -> FactSet:
     """Return what the sources report as of `now`; a failed reading is Missing, with its reason.
 
-    `recall` returns the uptime that's already known of a cluster, and `exposure` helps to tell its public services.
+    `recall` returns the uptime that's already known of a cluster, and `find_exposure` what the owner calls public.
     """
     fields: dict[str, Any] = {}
     if sources.kubernetes:
@@ -112,7 +112,7 @@ def read_sources(
         now,
         progress=progress,
         memory=memory,
-        exposure=exposure,
+        exposure=find_exposure(cluster),
     )
 
 

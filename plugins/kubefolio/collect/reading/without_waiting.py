@@ -14,6 +14,7 @@ from kubefolio.collect.reading.late_metrics import LateMetrics, LiveFacts, Quest
 from kubefolio.collect.reading.live import add_metrics
 from kubefolio.collect.recording.recall import describe_memory, recall_uptime
 from kubefolio.collect.recording.traffic import keep_private_traffic
+from kubefolio.collect.stated.stated_exposure import resolve_exposure
 from kubefolio.config.settings import Settings
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, cluster_of
@@ -72,10 +73,11 @@ def read_without_waiting(
     def prepare(cluster: FactSet) -> Callable[[], FactSet]:
         """Read the history now, and return the function that asks Prometheus, which a thread can call later."""
         memory = recall_uptime(settings, report, cluster) if settings.history else NO_MEMORY
+        exposure = resolve_exposure(cluster, settings)
 
         def read() -> FactSet:
             queries = catalogue.queries
-            facts = add_metrics(cluster, source, api, queries, late.read_at, memory=memory, exposure=settings.exposure)
+            facts = add_metrics(cluster, source, api, queries, late.read_at, memory=memory, exposure=exposure)
             keep_private_traffic(settings, facts)
             return facts
 

@@ -32,11 +32,17 @@ def recall_uptime(settings: CollectingOptions, report: ReportProblems, cluster: 
     downtime = (past[-1].down if is_ours else None) or {}
     fingerprint = partial(fingerprint_uptime, find_lasting_key(settings, report))
     if settings.edition == "private":
-        return Memory(values or {}, fingerprint, read_kept_traffic(settings, cluster), downtime=downtime)
+        return Memory(
+            values or {},
+            fingerprint,
+            read_kept_traffic(settings, cluster),
+            exposure=settings.exposure,
+            downtime=downtime,
+        )
     traffic = recall_traffic(past[-1]) if is_ours else NO_TRAFFIC
     decisions = settings.public or Decisions()
     traffic_options = f"{decisions.traffic} {_describe_exposure(settings.exposure)}"
-    return Memory(values or {}, fingerprint, traffic, traffic_options, downtime=downtime)
+    return Memory(values or {}, fingerprint, traffic, traffic_options, exposure=settings.exposure, downtime=downtime)
 
 
 def describe_memory(settings: CollectingOptions) -> tuple[object, ...]:
@@ -53,8 +59,9 @@ def fingerprint_uptime(key: bytes | None, text: str) -> str:
 
 
 def _describe_exposure(stated: StatedExposure | None) -> str:
-    """Return the option `exposure` as text, without the keys `others` and `unknown` while they have their defaults.
+    """Return the option `exposure` as text, without the keys `key`, `others` and `unknown` while they have their defaults.
 
     Histories store a fingerprint of this text, some from before those keys existed, and it must still match.
     """
-    return str(stated).replace(", others='network')", ")").replace(", unknown=())", ")")
+    text = str(stated).replace(", key='')", ")")
+    return text.replace(", others='network')", ")").replace(", unknown=())", ")")

@@ -19,6 +19,7 @@ from datetime import UTC, datetime
 import msgspec
 
 from kubefolio.facts.base import NOT_RECORDED, Missing, Reading
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import QueryResult
 from kubefolio.facts.past.history import State, Values
@@ -58,6 +59,8 @@ class Memory:
     traffic: Traffic = NO_TRAFFIC
     traffic_options: str = ""
     """The options that decide which requests are kept. When they change, all days are asked for again."""
+    exposure: StatedExposure | None = None
+    """The option as it's written, for fingerprints. Its aliases stay the same when a host comes or goes."""
     downtime: Values = field(default_factory=dict)
     """The minutes down on each day, which is all that 0.1.0 and 1.0.0 recorded."""
 

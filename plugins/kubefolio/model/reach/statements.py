@@ -173,11 +173,17 @@ def name_route(entrance: str, route: Hop, host: str) -> str:
     return f"{subject.replace('@', '')}@{entrance}"
 
 
+def format_stated(stated: StatedExposure) -> str:
+    """Return the `exposure` option as one line for `mkdocs.yml`."""
+    return format_option(stated.internet, stated.network, stated.unknown, stated.others, stated.key)
+
+
 def format_option(
     internet: Iterable[str] | None = None,
     network: Collection[str] = (),
     unknown: Collection[str] = (),
     others: str = "network",
+    key: str = "",
 ) -> str:
     """Return the `exposure` option with these entries, as one line for `mkdocs.yml`."""
     lists = []
@@ -189,4 +195,6 @@ def format_option(
         lists.append(f"unknown: {json.dumps(list(unknown))}")
     if others != "network":
         lists.append(f"others: {others}")
+    if key:
+        lists.append(f"key: {key}")
     return f"{OPTION}: {{{', '.join(lists)}}}"

@@ -14,7 +14,7 @@ from kubefolio.facts.repository import UNKNOWN_CLASS
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS, is_tailnet_address
 from kubefolio.model.reach.ports import IPV6, NO_ADDRESS, PUBLIC_NODES, SEVERAL_CONTROLLERS
 from kubefolio.model.reach.routes import MAY_BE_FORWARDED, OUTWARD_NAME, UNEXPLAINED_TARGET
-from kubefolio.model.reach.statements import EVERYTHING, NOT_LISTED, format_option, name_entry
+from kubefolio.model.reach.statements import EVERYTHING, NOT_LISTED, format_stated, name_entry
 from kubefolio.model.reach.tunnels import HIDDEN_RULES, SOME_TUNNEL, list_tunnels
 from kubefolio.model.reach.upstreams import BEHIND_PRIVATE_PROXY, UNREAD_UPSTREAMS
 
@@ -26,6 +26,11 @@ _INWARD_NAME = re.compile(r"\b(internal|private|lan)\b[^/]*$")
 
 
 def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
+    """Return `suggest_exposure` as a line. It has real names, so it's not for the owner to copy."""
+    return format_stated(suggest_exposure(located, ways))
+
+
+def suggest_exposure(located: FactSet, ways: Sequence[Way]) -> StatedExposure:
     """Return the owner's `exposure` option, with the entries that would settle these paths under `unknown`."""
     stated = located.exposure or StatedExposure()
     unknown = {*stated.unknown, *_list_closed_by_omission(located)}
@@ -33,7 +38,7 @@ def suggest_option(located: FactSet, ways: Sequence[Way]) -> str:
         unknown.update(_list_settling_entries(located, way))
     unknown.difference_update(stated.internet or (), stated.network)
     entries = sorted(filter(is_entry, unknown)) or [SOME_SERVICE]
-    return format_option(stated.internet, stated.network, entries, stated.others)
+    return replace(stated, unknown=tuple(entries))
 
 
 def _list_settling_entries(located: FactSet, way: Way) -> list[str]:

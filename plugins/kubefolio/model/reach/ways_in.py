@@ -71,6 +71,12 @@ def list_ways_in(facts: FactSet) -> list[WayIn]:
     return rows
 
 
+def list_entries(facts: FactSet) -> Iterator[str]:
+    """Yield the entry of each way in, and of each Service, whatever the owner has answered."""
+    yield from map(_name_service, _list_services(facts))
+    yield from (entry for entry, _ in _name_ways(state_exposure(facts, _NO_ANSWER)))
+
+
 def list_open_gateways(facts: FactSet, rows: Collection[WayIn]) -> set[str]:
     """Return the gateways that the saved answer calls public as a whole."""
     statements = survey_of(facts).statements

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import msgspec
 
 from kubefolio.facts.base import Missing
-from kubefolio.facts.exposure import Backend, Zone
+from kubefolio.facts.exposure import Backend, StatedExposure, Zone
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import ROUTE_FIELDS, seen
 from kubefolio.facts.network import Route
@@ -131,11 +131,10 @@ class PublicServices:
         """Whether routes decide, and reading some of them failed."""
         return not self.patterns and any(is_failure(getattr(self.cluster, field).value) for field in ROUTE_FIELDS)
 
-    @property
-    def rule(self) -> str:
-        """A text that changes when the way of selecting does."""
+    def describe_rule(self, written: StatedExposure | None) -> str:
+        """Return a text that changes when the way of selecting does. `written` is the site's option `exposure`."""
         has_routes = any(not isinstance(getattr(self.cluster, field).value, Missing) for field in ROUTE_FIELDS)
-        stated = msgspec.json.encode(self.cluster.exposure).decode()
+        stated = msgspec.json.encode(written or self.cluster.exposure).decode()
         return " ".join(self.patterns) or (f"routes {stated}" if has_routes else "websites")
 
     def find_role(self, probe: Probe) -> Role | None:

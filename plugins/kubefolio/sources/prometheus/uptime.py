@@ -54,7 +54,7 @@ def read_uptime(store: MetricStore, query: Query, services: PublicServices, memo
     objective = query.id.partition(".")[0]
     now = minute_of(store.now)
     known = clip(memory.recall(objective), now - YEAR_MIN, now)
-    rule = services.rule if query.watches == "probes" else ""
+    rule = services.describe_rule(memory.exposure) if query.watches == "probes" else ""
     method = memory.fingerprint(f"{query.promql} {store.cluster} {rule}")
     is_unchanged = bool(method) and method == memory.method_of(objective)
     wanted = list_wanted(known if is_unchanged else (), range(now - YEAR_MIN, now))

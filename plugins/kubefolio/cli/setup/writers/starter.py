@@ -14,7 +14,7 @@ from string import Template
 from kubefolio.cli.setup.writers.edits import keep_edits
 from kubefolio.config.demo import find_needed, list_demo_files, locate_demo_text, read_demo_config
 from kubefolio.facts.exposure import StatedExposure
-from kubefolio.model.reach.statements import format_option
+from kubefolio.model.reach.statements import format_stated
 from kubefolio.privacy.decisions import FILE
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import find_asset, package_path, write_together
@@ -98,7 +98,7 @@ def build_starter(answers: Answers) -> dict[str, str]:
 def _write_exposure(stated: StatedExposure | None) -> str:
     if stated is None:
         return "# To answer, type: kubefolio init"
-    return format_option(stated.internet, stated.network, stated.unknown, stated.others)
+    return format_stated(stated)
 
 
 def is_fork(folder: Path) -> bool:

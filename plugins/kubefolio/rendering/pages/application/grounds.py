@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
+from kubefolio.model.reach.statements import OPTION
 from kubefolio.model.verdict import NotKnown, Stated, Verdict
 from kubefolio.rendering.pages.parts import format_more
 from kubefolio.support.frozen import frozen
@@ -34,6 +35,8 @@ def explain[T](
         verdict = replace(verdict, setting="")
     if isinstance(verdict, NotKnown):
         reason = tr("Reason: {reason}.", reason=tr_known(verdict.reason.missing))
+        if verdict.setting.startswith(f"{OPTION}:"):  # doctor has the key, and so can give the line its aliases
+            verdict = replace(verdict, setting="kubefolio doctor")
         if "{unknown:" in verdict.setting:
             reason += " " + tr("The owner can state it, with 'internet' or 'network' in place of 'unknown':")
         elif verdict.setting:
