@@ -20,6 +20,7 @@ from kubefolio.config.environment import apply_overrides, find_source
 from kubefolio.config.mkdocs_yml import PLUGIN, find_options, read_options
 from kubefolio.config.overrides import read_overrides
 from kubefolio.facts.exposure import StatedExposure
+from kubefolio.privacy.entry_aliases import list_aliases
 from kubefolio.support.yaml_nodes import child, list_pairs
 
 _USUAL_COLUMN = 6
@@ -63,9 +64,9 @@ def to_option(exposure: StatedExposure) -> dict[str, Any]:
     return option
 
 
-def explain_aliases(name_by_alias: Mapping[str, str]) -> list[str]:
+def explain_aliases(stated: StatedExposure | None, name_by_alias: Mapping[str, str]) -> list[str]:
     """Return a line for each alias in `exposure`, with what it stands for."""
-    return [f"{alias} is {name}" for alias, name in name_by_alias.items()]
+    return [f"{alias} is {name_by_alias[alias]}" for alias in list_aliases(stated) if alias in name_by_alias]
 
 
 def describe_edit(edit: Edit) -> ResultLine:

@@ -5,9 +5,10 @@ from collections.abc import Callable, Collection, Iterable
 
 from msgspec.structs import replace
 
-from kubefolio.facts.exposure import StatedExposure
+from kubefolio.facts.exposure import StatedExposure, is_entry
 from kubefolio.privacy.aliases import ALIAS, Aliases
 from kubefolio.privacy.naming.keys import key_of
+from kubefolio.support.errors import SettingsError
 
 PART = re.compile(r"[^@/]+")
 """A host or a name in an entry."""
@@ -47,7 +48,10 @@ def reveal(stated: StatedExposure, name_by_alias: dict[str, str]) -> StatedExpos
     """Return the option with real names. Any other alias stays, and matches nothing, like a name that has gone."""
 
     def reveal_entry(entry: str) -> str:
-        return _WHOLE_ALIAS.sub(lambda alias: name_by_alias.get(alias[0], alias[0]), entry)
+        revealed = _WHOLE_ALIAS.sub(lambda alias: name_by_alias.get(alias[0], alias[0]), entry)
+        if not is_entry(revealed):
+            raise SettingsError(f"exposure: {entry} is the alias of no host. Write it as service/NAMESPACE/{entry}")
+        return revealed
 
     return replace(change_entries(stated, reveal_entry), key="")
 

@@ -78,7 +78,7 @@ def test_a_database_only_moves_with_its_primary():
 
 def test_advice_on_exposure_names_the_zones():
     page = read_page([*SHOP, reach.TUNNEL, reach.gateway(address=reach.HOME), reach.route()], "applications/shop")
-    assert "with 'internet' or 'network' in place of 'unknown'" in page
+    assert "with the line that this command prints" in page
 
 
 def test_an_empty_reliability_page_tells_the_owner_what_to_do():

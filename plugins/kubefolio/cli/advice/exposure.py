@@ -26,6 +26,7 @@ from kubefolio.model.reach.suggestions import is_local_host, suggest_exposure
 from kubefolio.model.reach.upstreams import ABOUT_PROXIES, BEHIND_PRIVATE_PROXY, BEHIND_PROXY
 from kubefolio.model.verdict import NotKnown
 from kubefolio.model.zones import has_only_git, locate, survey_of
+from kubefolio.privacy.aliases import read_table
 from kubefolio.rendering.pages.exposure import place_applications
 from kubefolio.sources.kubernetes.tunnels import list_connectors
 from kubefolio.support.errors import SettingsError
@@ -51,6 +52,10 @@ def examine_exposure(
     if facts.edition == "public" or facts.example:  # redacted facts lack the real names, and the demo's are invented
         return
     yield from list_rejections(facts, area)
+
+    table = read_table(settings.aliases) if settings else {}
+    if lines := explain_aliases(settings.exposure if settings else None, table):
+        yield ResultLine("ok", "\n".join(("the option has aliases:", *lines)), area)
 
     unmatched_entries = survey_of(facts).statements.unmatched
     if unmatched_entries and _has_read_every_way(facts):  # otherwise they may name something that wasn't read
@@ -165,7 +170,7 @@ def _advise_option(facts: FactSet, settings: Settings, *, can_ask_tunnels: bool,
 
     if facts.exposure is not None and facts.exposure.internet is None:  # entries under `network` alone confirm no list
         lines.append("If the internet reaches nothing, add this to 'exposure': internet: []")
-    lines += explain_aliases(suggested.name_by_alias)
+    lines += explain_aliases(suggested.option, suggested.name_by_alias)
     instruction = f"each entry from 'unknown' to 'internet' or 'network', and put this line {where_and_line}"
     if can_tick:
         lines.append("To tick what the internet reaches in a list, type: kubefolio init")

@@ -75,11 +75,11 @@ def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[
         listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
         lines = [f"The option exposure in {file} has names that your site keeps private: {listed}."]
         concealed = conceal_exposure(stated, survey.shown, cluster)
-        if concealed.name_by_alias:
+        if concealed.name_by_alias and (is_owners_terminal() or set(private).isdisjoint(concealed.option.entries)):
             lines.append("If the repository is public, use this line instead. Earlier commits keep the names.")
             lines.append(format_stated(concealed.option))
-        else:
-            lines.append("Your cluster has no such names, so they can't have aliases. Earlier commits keep them.")
+        elif not concealed.name_by_alias:
+            lines.append("No way in has these names, so they can't have aliases. Earlier commits keep them.")
         yield ResultLine("warning", "\n".join(lines))
 
 

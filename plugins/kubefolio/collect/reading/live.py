@@ -103,6 +103,7 @@ def read_sources(
     cluster = _shorten(msgspec.structs.replace(FactSet(), **fields))
     if not sources.prometheus:
         return cluster
+    exposure = find_exposure(cluster)  # first, so that no new key is created in place of a missing one
     memory = recall(cluster) if recall else NO_MEMORY
     return add_metrics(
         cluster,
@@ -112,7 +113,7 @@ def read_sources(
         now,
         progress=progress,
         memory=memory,
-        exposure=find_exposure(cluster),
+        exposure=exposure,
     )
 
 

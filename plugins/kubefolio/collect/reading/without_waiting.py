@@ -72,8 +72,8 @@ def read_without_waiting(
 
     def prepare(cluster: FactSet) -> Callable[[], FactSet]:
         """Read the history now, and return the function that asks Prometheus, which a thread can call later."""
-        memory = recall_uptime(settings, report, cluster) if settings.history else NO_MEMORY
         exposure = resolve_exposure(cluster, settings)
+        memory = recall_uptime(settings, report, cluster) if settings.history else NO_MEMORY
 
         def read() -> FactSet:
             queries = catalogue.queries

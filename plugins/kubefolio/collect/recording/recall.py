@@ -59,7 +59,7 @@ def fingerprint_uptime(key: bytes | None, text: str) -> str:
 
 
 def _describe_exposure(stated: StatedExposure | None) -> str:
-    """Return the option `exposure` as text, without the keys `key`, `others` and `unknown` while they have their defaults.
+    """Return the option `exposure` as text, without `key`, `others` and `unknown` while they have their defaults.
 
     Histories store a fingerprint of this text, some from before those keys existed, and it must still match.
     """

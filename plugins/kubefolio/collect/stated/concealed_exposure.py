@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from kubefolio.collect.name_survey import NameSurvey, survey_names
 from kubefolio.collect.options import PublishingOptions
-from kubefolio.collect.stated.stated_exposure import list_candidates, read_exposure_key, record_aliases
+from kubefolio.collect.stated.stated_exposure import list_names_of_ways, read_exposure_key, record_aliases
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
@@ -59,7 +59,7 @@ class _Concealer:
         self.key = read_key(settings.aliases, ignore)
         self.name_by_alias: dict[str, str] = {}
         self._by_hand = set(settings.exposure.entries if settings.exposure else ())
-        self._candidates = set(list_candidates(*shown)) if self._by_hand else set()
+        self._candidates = set(list_names_of_ways(*shown)) if self._by_hand else set()
 
     def conceal(self, entry: str) -> str:
         if entry in ("*", "nodes", SOME_SERVICE):
@@ -91,7 +91,7 @@ class _Concealer:
         return "/".join(parts)
 
     def _give_alias(self, name: str, entry: str, *, is_host: bool = False) -> str:
-        """Return a name's alias. What the owner wrote stays if the facts lack it, as no build could read its alias."""
+        """Return a name's alias. What the owner wrote stays if no way in has it: no build could read its alias."""
         if ALIAS.search(name) or (entry in self._by_hand and name.lower() not in self._candidates):
             return name
         alias = Aliases(self.key, {}).code(name.lower(), kind="host" if is_host else "name")

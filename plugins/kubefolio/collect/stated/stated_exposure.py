@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
+from itertools import chain
 
 import msgspec
 
@@ -107,15 +108,21 @@ def record_aliases(name_by_alias: dict[str, str], key: bytes, settings: AliasSet
         write_table(new, table_path(settings))
 
 
+def list_names_of_ways(*fact_sets: FactSet) -> Iterator[str]:
+    """Yield the hosts, their domains, and the names in the entries of all ways in."""
+    for entry in chain.from_iterable(map(list_entries, fact_sets)):
+        for part in PART.findall(entry.lower()):
+            yield part
+            yield from list_domains(part)
+
+
 def list_candidates(*fact_sets: FactSet) -> Iterator[str]:
     """Yield every name that an entry could mean: first those of the ways in, and then any word of the facts.
 
     The second part is slower, but a route that has no way in at present must not lose its entry.
     """
     with_names = [facts for facts in fact_sets if facts.edition == "private"]
-    for facts in with_names:
-        for entry in list_entries(facts):
-            yield from PART.findall(entry.lower())
+    yield from list_names_of_ways(*with_names)
     for facts in with_names:
         text = msgspec.json.encode(facts, enc_hook=str).decode().lower()
         for word in set(_NAME_IN_JSON.findall(text)):

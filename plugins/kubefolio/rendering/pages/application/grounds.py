@@ -37,8 +37,7 @@ def explain[T](
         reason = tr("Reason: {reason}.", reason=tr_known(verdict.reason.missing))
         if verdict.setting.startswith(f"{OPTION}:"):  # doctor has the key, and so can give the line its aliases
             verdict = replace(verdict, setting="kubefolio doctor")
-        if "{unknown:" in verdict.setting:
-            reason += " " + tr("The owner can state it, with 'internet' or 'network' in place of 'unknown':")
+            reason += " " + tr("The owner can state it, with the line that this command prints:")
         elif verdict.setting:
             reason += " " + tr("The owner can state it:")
         return Grounds(topic, tr("Not known"), reason, setting=verdict.setting)
