@@ -12,6 +12,7 @@ from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.advice.exposure import examine_exposure
+from kubefolio.collect.stated.stated_exposure import resolve_exposure
 from kubefolio.config.load import load_settings
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
@@ -133,7 +134,9 @@ def test_try_shows_the_site_then_asks_and_init_keeps_the_answer(tmp_path, monkey
     os.close(terminal)
     assert child.returncode == 0
     CliRunner().invoke(main, ["init", "--name", "Ann", "--deploy", "none"])
-    assert load_settings(tmp_path / "portfolio/mkdocs.yml").exposure.internet == (f"{HOST}@class/traefik",)
+    settings = load_settings(tmp_path / "portfolio/mkdocs.yml")
+    assert HOST not in (tmp_path / "portfolio/mkdocs.yml").read_text()
+    assert resolve_exposure(cluster(*HIDDEN), settings).internet == (f"{HOST}@class/traefik",)
 
 
 @pytest.mark.parametrize("address", [HOME, ""])

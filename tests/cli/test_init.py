@@ -173,13 +173,13 @@ def test_a_later_run_shows_the_saved_ticks_and_saves_the_new_ones(site):
 
 
 @pytest.mark.parametrize("site", ["new", "block", "tables"])
-def test_the_owner_is_told_before_and_after_that_names_are_saved(site):
+def test_the_owner_is_told_before_and_after_that_aliases_are_saved(site):
     write(SITES[site])
     said = run("init", ".", "--name", "Ann", answers=["../my home.json", *skip_role(site), "2 ok", "lab.example.org"])
-    assert "with real names" in said.partition("Internet  ")[0]
-    (warning,) = (line for line in said.splitlines() if "now has these real names" in line)
-    assert all(entry in warning for entry in load_settings(CONFIG).exposure.entries)
-    assert "now has these real names" not in run("init", answers=["ok"])
+    assert "with aliases" in said.partition("Internet  ")[0]
+    assert "example.com" not in str(load_settings(CONFIG).exposure)
+    assert ".example is shop.example.com" in said
+    assert "exposure has aliases" not in run("init", answers=["ok"])
 
 
 def test_private_addresses_leave_the_question_open():

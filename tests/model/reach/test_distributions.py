@@ -4,6 +4,9 @@ import pytest
 import yaml
 
 from kubefolio.cli.advice.exposure import examine_exposure
+from kubefolio.collect.stated.stated_exposure import add_exposure
+from kubefolio.config.settings import Settings
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.verdict import Stated
 from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
@@ -134,7 +137,8 @@ def test_a_doubt_survives_redaction_and_doctors_line_settles_it(name):
     (finding,) = examine_exposure(facts, "")
     stated = yaml.safe_load(finding.text.splitlines()[-1])["exposure"]
     assert shop(cluster(*objects, **stated)).zone == "unknown"
-    assert isinstance(shop(cluster(*objects, internet=stated["unknown"])).exposure, Stated)
+    answer = StatedExposure(internet=tuple(stated["unknown"]), key=stated.get("key", ""))
+    assert isinstance(shop(add_exposure(cluster(*objects), Settings(exposure=answer))).exposure, Stated)
 
 
 @pytest.mark.parametrize(
