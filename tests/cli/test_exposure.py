@@ -9,11 +9,14 @@ import pytest
 import urllib3
 import yaml
 from click.testing import CliRunner
+from msgspec import convert
 
 from kubefolio.cli import main
 from kubefolio.cli.advice.exposure import examine_exposure
-from kubefolio.collect.stated.stated_exposure import resolve_exposure
+from kubefolio.collect.stated.stated_exposure import add_exposure, resolve_exposure
 from kubefolio.config.load import load_settings
+from kubefolio.config.settings import Settings
+from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import write_snapshot
 from kubefolio.model.applications import applications
 from tests.cli.ticking import tick
@@ -102,7 +105,8 @@ def test_no_line_from_doctor_or_a_page_changes_a_zone_if_it_is_pasted(private):
     (finding,) = examine_exposure(facts, "")
     on_pages = {application.exposure.setting for application in applications(facts)}
     for line in {finding.text.splitlines()[-1], *on_pages}:
-        pasted = cluster(*objects, **yaml.safe_load(line)["exposure"])
+        stated = convert(yaml.safe_load(line)["exposure"], StatedExposure)
+        pasted = add_exposure(facts, Settings(exposure=stated))
         assert {application.zone for application in applications(pasted)} == {"unknown"}
 
 

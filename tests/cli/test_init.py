@@ -19,6 +19,8 @@ from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.snapshot import write_snapshot
+from kubefolio.privacy.aliases import read_table
+from kubefolio.privacy.entry_aliases import reveal
 from kubefolio.support.files import tried_file, write_whole
 from tests.cli.test_exposure import BLOG, HIDDEN
 from tests.forking import forked
@@ -79,10 +81,16 @@ def skip_role(site):
     return [""] if site == "new" else []
 
 
+def read_internet(config=CONFIG):
+    """Return `exposure.internet` with the names that its aliases have in the owner's table."""
+    settings = load_settings(config)
+    return reveal(settings.exposure or StatedExposure(), read_table(settings.aliases)).internet
+
+
 def assert_answered():
     settings = load_settings(CONFIG)
     assert Path(settings.snapshot).name == "my home.json"
-    assert settings.exposure.internet == (TICKED,)
+    assert read_internet() == (TICKED,)
     assert read_config(CONFIG)["site_url"] == "https://ann.github.io/Home-Lab/"
 
 
@@ -127,7 +135,7 @@ def test_the_answer_to_try_is_kept_for_a_relative_path_and_after_trying_somethin
     remember_answers(shlex.quote(str(Path("../my home.json").resolve())), exposure=StatedExposure(internet=(TICKED,)))
     remember_answers("another-cluster", exposure=StatedExposure(internet=()))
     assert "Kept your answer" in run("init", ".", "--name", "Ann", "--from", "../my home.json")
-    assert load_settings(CONFIG).exposure.internet == (TICKED,)
+    assert read_internet() == (TICKED,)
 
 
 def test_a_team_is_asked_for_no_role():
@@ -194,7 +202,7 @@ def test_private_addresses_leave_the_question_open():
 def test_piped_lines_answer_the_list_of_an_existing_site(lines, internet):
     run("init", ".", "--name", "Ann", "--from", "../my home.json")
     subprocess.run([*forked("kubefolio"), "init"], input=lines, text=True, capture_output=True, check=True)
-    assert (load_settings(CONFIG).exposure or StatedExposure()).internet == internet
+    assert read_internet() == internet
 
 
 def test_a_list_that_was_skipped_in_try_is_not_shown_again():
@@ -261,7 +269,7 @@ def test_a_list_with_an_anchor_or_from_a_variable_is_left_to_the_owner(entries):
 def test_the_site_in_this_folder_answers_nothing_for_a_new_one():
     write({"mkdocs.yml": "plugins: [kubefolio: {exposure: {internet: ['*.example.com', '*.example.org']}}]"})
     run("init", "../mine", "--name", "Ann", answers=["../my home.json", "", "2", "", ""])
-    assert load_settings(Path("../mine/mkdocs.yml")).exposure.internet == (TICKED,)
+    assert read_internet(Path("../mine/mkdocs.yml")) == (TICKED,)
 
 
 def test_without_a_terminal_one_line_names_the_open_questions():
@@ -283,7 +291,7 @@ def test_the_line_that_doctor_prints_can_be_pasted(site):
     write({name: Path(name).read_text("utf-8").replace(heading, f"{heading}\n{indent}{line}")})
     assert load_settings(CONFIG).exposure == StatedExposure(unknown=("class/traefik",))
     run("init", answers=["2", "", ""])
-    assert load_settings(CONFIG).exposure.internet == (TICKED,)
+    assert read_internet() == (TICKED,)
     assert "put this line" not in run("doctor")
 
 
