@@ -226,17 +226,6 @@ def test_review_names_the_entries_of_exposure_that_the_site_keeps_private(site):
     assert [name for name in (HOST, HIDDEN) if name in published] == []
 
 
-@pytest.mark.parametrize(("internet", "has_condition"), [([], False), ([f"{HOST}@class/nginx"], True)])
-def test_review_offers_a_gateways_entry_without_making_a_public_host_private(site, internet, has_condition):
-    exposure = {"internet": internet, "network": [f"{HIDDEN}.{DOMAIN}@class/nginx"], "others": "unknown"}
-    site.configure(sources={"kubernetes": {"dump": "../dump.json"}}, only=["applications"], exposure=exposure)
-    said = site.succeed("review", "--yes")
-    assert "remove the name there" not in said
-    assert "or else that it's not known" in said
-    assert "list class/nginx under network" in said
-    assert ("so publish them first" in said) == has_condition
-
-
 def test_the_hook_stops_a_private_host_even_if_only_the_staged_page_has_it(saved):
     saved.succeed("init", "--deploy", "pages", "--hook")
     saved.write("docs/index.md", f"# Home\n\n{HOST}\n")

@@ -73,10 +73,13 @@ def describe_foreign_key(settings: PrivacyOptions, histories: Iterable[Path] = (
 
 
 def _find_evidence(settings: PrivacyOptions) -> _Evidence | None:
-    """Return the fingerprint in `public.yml`, else the site's encrypted snapshot; None if any key will do."""
+    """Return the fingerprint in `public.yml` or `exposure`, else the encrypted snapshot; None if any key will do."""
     if fingerprint := settings.decisions.key:
         to_start_anew = f"If both are lost, delete {FILE} and any {ENCRYPTED_FILE}, and choose again: kubefolio review"
         return _Evidence(FILE, partial(has_fingerprint, fingerprint), to_start_anew)
+    if fingerprint := settings.exposure_key:
+        to_start_anew = f"If both are lost, delete the option and any {ENCRYPTED_FILE}, and run: kubefolio init"
+        return _Evidence("the option exposure", partial(has_fingerprint, fingerprint), to_start_anew)
 
     data_by_file = {file: read_encrypted(file) for file in list_encrypted(settings)}
     # Only a missing or damaged header doesn't rule out the empty key. Such a file shows nothing.

@@ -5,10 +5,10 @@ import yaml
 
 from kubefolio.cli.advice.exposure import examine_exposure
 from kubefolio.cli.setup.writers.starter import Answers, build_starter
+from kubefolio.collect.stated.stated_exposure import add_exposure
 from kubefolio.config.load import load_settings, parse_settings
 from kubefolio.model.applications import applications
 from kubefolio.model.verdict import Stated
-from kubefolio.model.zones import state_exposure
 from kubefolio.support.errors import SettingsError
 from tests.cli.ticking import tick
 from tests.editions import answered
@@ -117,7 +117,7 @@ def test_the_line_that_doctor_prints_settles_everything_once_it_is_sorted(object
     facts = cluster(*objects)
     (finding,) = examine_exposure(facts, "")
     line = finding.text.splitlines()[-1].replace("unknown:", sorted_as)
-    settled = state_exposure(facts, parse_settings(yaml.safe_load(line), tmp_path).exposure)
+    settled = add_exposure(facts, parse_settings(yaml.safe_load(line), tmp_path))
     assert isinstance(shop(settled).exposure, Stated)
     assert list(examine_exposure(settled, "")) == []
 

@@ -252,8 +252,7 @@ def _list_exposures(settings: Settings) -> list[StatedExposure]:
 
 def _find_old_fingerprint(settings: Settings) -> str:
     """Return what identifies the key that the site's files have; empty if none says."""
-    fingerprints = (settings.decisions.key, *(stated.key for stated in _list_exposures(settings)))
-    return next(filter(None, fingerprints), "")
+    return settings.decisions.key or settings.exposure_key
 
 
 def _translate_exposure(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:

@@ -8,14 +8,14 @@ from msgspec.structs import replace
 
 from kubefolio.collect.name_survey import NameSurvey, survey_names
 from kubefolio.collect.options import PublishingOptions
-from kubefolio.collect.stated.stated_exposure import list_names_of_ways, read_exposure_key, record_aliases
+from kubefolio.collect.site_key import refuse_foreign_key
+from kubefolio.collect.stated.stated_exposure import list_names_of_ways, record_aliases
 from kubefolio.facts.editions import Mark
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.reach.suggestions import SOME_SERVICE
-from kubefolio.privacy.aliases import ALIAS, Aliases, has_key, read_key
+from kubefolio.privacy.aliases import ALIAS, KEY, Aliases, has_key, read_key
 from kubefolio.privacy.entry_aliases import change_entries, list_aliases
-from kubefolio.privacy.key_check import describe_changed_key
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.problems import ignore
 
@@ -37,16 +37,13 @@ def conceal_exposure(stated: StatedExposure, shown: tuple[FactSet, ...], setting
     """
     if all(entry in ("*", "nodes", SOME_SERVICE) for entry in stated.entries):
         return Concealed(stated, {})
-    if list_aliases(settings.exposure):
-        read_exposure_key(settings)
+    refuse_foreign_key(settings, "exposure can't get its aliases")
     concealer = _Concealer(shown, settings)
     option = change_entries(stated, concealer.conceal)
     if not list_aliases(option):
         return Concealed(replace(option, key=""), {})
-    if mistake := describe_changed_key(concealer.survey.names, settings.aliases):
-        raise SettingsError(mistake)
     if not has_key(settings.aliases):
-        raise SettingsError("exposure needs an alias key, and none can be saved here. Set KUBEFOLIO_ALIAS_KEY")
+        raise SettingsError(f"exposure needs an alias key, and none can be saved here. Set {KEY}")
     record_aliases(concealer.name_by_alias, concealer.key, settings.aliases)
     return Concealed(replace(option, key=Aliases(concealer.key, {}).identify_key()), concealer.name_by_alias)
 
