@@ -21,6 +21,7 @@ from kubefolio.model.reach.statements import format_stated
 from kubefolio.privacy.aliases import KEY, Aliases, AliasSettings, read_table, table_path
 from kubefolio.privacy.names import key_of
 from kubefolio.support.errors import SettingsError
+from tests.cli.test_init import run as answer
 from tests.model.manifests import deployment, service
 from tests.model.reach import HOME, HOST, cluster, ingress, shop
 
@@ -35,6 +36,8 @@ def _site(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "data"))
     monkeypatch.setenv(KEY, OLD)
     write_snapshot(facts(), Path("private.json"))
+    Path("docs").mkdir()
+    Path("docs/index.md").write_text("# Home\n")
 
 
 def facts():
@@ -52,8 +55,8 @@ def write_config(stated):
     )
 
 
-def run(*arguments, typed=None):
-    return CliRunner().invoke(main, arguments, input=typed)
+def run(*arguments):
+    return CliRunner().invoke(main, arguments)
 
 
 ANSWER = StatedExposure(internet=(f"{HOST}@class/nginx",), network=(f"{PRIVATE}@class/nginx",), others="unknown")
@@ -85,14 +88,14 @@ def test_an_answer_without_a_private_name_needs_no_key():
 
 def test_init_saves_aliases_says_what_they_are_and_lets_the_owner_change_the_list():
     CONFIG.write_text("site_name: Lab\nplugins:\n  - kubefolio:\n      snapshot: private.json\n")
-    said = run("init", typed="2\nok\n").output
+    said = answer("init", answers=["2", "ok", "lab.example.org"])
     assert not re.search("quokka|wombat|shop", CONFIG.read_text())
     first = load_settings(CONFIG)
     (entry,) = first.exposure.internet
     alias = entry.partition("@")[0]
     assert f"{alias} is {read_table(AliasSettings())[alias]}" in said
-    assert "Kept your answer" in run("init", typed="ok\n").output
-    run("init", typed="2 3\nok\n")
+    assert "Kept your answer" in answer("init", answers=["ok"])
+    answer("init", answers=["2 3", "ok"])
     assert shop(add_exposure(facts(), first)).zone != shop(add_exposure(facts(), load_settings(CONFIG))).zone
 
 
@@ -119,7 +122,8 @@ def test_a_missing_or_different_key_stops_the_build(monkeypatch, edition, key, c
 def test_a_public_snapshot_needs_no_key_and_a_private_one_keeps_real_names(monkeypatch):
     write_config(conceal(ANSWER))
     assert run("snapshot", "public.json").exit_code == 0
-    assert run("snapshot", "--private", "copy.json").exit_code == 0
+    result = run("snapshot", "--private", "copy.json")
+    assert result.exit_code == 0, result.output
     assert read_snapshot(Path("copy.json")).exposure == ANSWER
     monkeypatch.delenv(KEY)
     assert add_exposure(read_snapshot(Path("public.json")), load_settings(CONFIG)).is_exposure_complete
