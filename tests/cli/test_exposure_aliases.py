@@ -122,7 +122,7 @@ def test_a_missing_or_different_key_stops_the_build(monkeypatch, edition, key, c
 def test_a_public_snapshot_needs_no_key_and_a_private_one_keeps_real_names(monkeypatch):
     write_config(conceal(ANSWER))
     assert run("snapshot", "public.json").exit_code == 0
-    result = run("snapshot", "--private", "copy.json")
+    result = run("snapshot", "--private", "--from", "private.json", "copy.json")
     assert result.exit_code == 0, result.output
     assert read_snapshot(Path("copy.json")).exposure == ANSWER
     monkeypatch.delenv(KEY)

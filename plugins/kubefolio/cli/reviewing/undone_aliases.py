@@ -64,23 +64,29 @@ def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[ResultLin
 
 def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[ResultLine]:
     """Yield a warning for each `exposure` with a host or a name that the public site doesn't show."""
-    titles = _list_private_titles(survey.names)
     file = next((file for file, _ in find_options(CONFIG)), CONFIG)
     clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
     for stated, cluster in {cluster.exposure: cluster for cluster in clusters}.items():
-        entries = dict.fromkeys(stated.entries if stated else ())
-        private = [entry for entry in entries if _has_private_part(entry, survey) or _find_names(entry, titles)]
+        private = _list_private_entries(stated, survey) if stated else []
         if not (stated and private):
             continue
         listed = ", ".join(private) if is_owners_terminal() else f"{len(private)} of its entries"
         lines = [f"The option exposure in {file} has names that your site keeps private: {listed}."]
-        concealed = conceal_exposure(stated, survey.shown, cluster)
-        if concealed.name_by_alias and (is_owners_terminal() or set(private).isdisjoint(concealed.option.entries)):
+        concealed = conceal_exposure(stated, survey.shown, cluster).option
+        if left := _list_private_entries(concealed, survey):
+            which = ", ".join(left) if is_owners_terminal() else len(left)
+            lines.append(f"An alias needs the name of a way in. These entries have none: {which}.")
+            lines.append("If the repository is public, replace them, and review again. Earlier commits keep them.")
+        else:
             lines.append("If the repository is public, use this line instead. Earlier commits keep the names.")
-            lines.append(format_stated(concealed.option))
-        elif not concealed.name_by_alias:
-            lines.append("No way in has these names, so they can't have aliases. Earlier commits keep them.")
+            lines.append(format_stated(concealed))
         yield ResultLine("warning", "\n".join(lines))
+
+
+def _list_private_entries(stated: StatedExposure, survey: NameSurvey) -> list[str]:
+    titles = _list_private_titles(survey.names)
+    entries = dict.fromkeys(stated.entries)
+    return [entry for entry in entries if _has_private_part(entry, survey) or _find_names(ALIAS.sub("", entry), titles)]
 
 
 def _list_private_titles(names: Names) -> frozenset[str]:
