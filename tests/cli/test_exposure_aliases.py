@@ -28,6 +28,12 @@ from tests.model.reach import HOME, HOST, cluster, ingress, shop
 OLD, NEW = "5f1c9e07b3a24d68" * 2 + "0a7e41c9d2b8365f" * 2, "c83b61f0e97d245a" * 2 + "19d4f7a0c5e2b863" * 2
 PRIVATE = "ledger.quokka.net"
 CONFIG = Path("mkdocs.yml")
+OBJECTS = (
+    ingress(address=HOME),
+    deployment("wombat/ledger"),
+    service("wombat/ledger"),
+    ingress(address=HOME, place="wombat/ledger", hosts={PRIVATE: "ledger"}),
+)
 
 
 @pytest.fixture(autouse=True)
@@ -41,8 +47,7 @@ def _site(tmp_path, monkeypatch):
 
 
 def facts():
-    route = ingress(address=HOME, place="wombat/ledger", hosts={PRIVATE: "ledger"})
-    return cluster(ingress(address=HOME), deployment("wombat/ledger"), service("wombat/ledger"), route)
+    return cluster(*OBJECTS)
 
 
 def conceal(stated):
@@ -122,7 +127,8 @@ def test_a_missing_or_different_key_stops_the_build(monkeypatch, edition, key, c
 def test_a_public_snapshot_needs_no_key_and_a_private_one_keeps_real_names(monkeypatch):
     write_config(conceal(ANSWER))
     assert run("snapshot", "public.json").exit_code == 0
-    result = run("snapshot", "--private", "--from", "private.json", "copy.json")
+    Path("dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": OBJECTS}))
+    result = run("snapshot", "--private", "--from", "dump.json", "copy.json")
     assert result.exit_code == 0, result.output
     assert read_snapshot(Path("copy.json")).exposure == ANSWER
     monkeypatch.delenv(KEY)

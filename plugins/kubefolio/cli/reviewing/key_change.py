@@ -162,7 +162,7 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
         key = read_key(settings.aliases, ignore)
         if key == old_key or has_fingerprint(_find_old_fingerprint(settings), key):
             raise SettingsError(
-                f"{FILE} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
+                f"{_name_holder(settings)} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
                 "To replace a snapshot of an earlier key: kubefolio snapshot --accept-loss"
             )
     if old_key:
@@ -179,7 +179,9 @@ def _refuse_wrong_old_key(settings: Settings, old_file: Path, old_key: bytes) ->
     if reviewed_with := _find_old_fingerprint(settings):
         fits = partial(has_fingerprint, reviewed_with)
         if not fits(old_key):
-            other_file = f"{old_file} has neither the key of {FILE} nor a table of aliases. Name another file"
+            other_file = (
+                f"{old_file} has neither the key of {_name_holder(settings)} nor a table of aliases. Name another file"
+            )
             raise SettingsError(explain_mishandled_key(old_key, str(old_file), fits) or other_file)
         return
     for file in filter(Path.is_file, _list_encrypted(settings)):
@@ -253,6 +255,11 @@ def _list_exposures(settings: Settings) -> list[StatedExposure]:
 def _find_old_fingerprint(settings: Settings) -> str:
     """Return what identifies the key that the site's files have; empty if none says."""
     return settings.decisions.key or settings.exposure_key
+
+
+def _name_holder(settings: Settings) -> str:
+    """Return where that fingerprint is, for a message."""
+    return "exposure" if settings.exposure_key and not settings.decisions.key else FILE
 
 
 def _translate_exposure(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:

@@ -65,7 +65,7 @@ def warn_of_undone_aliases(project: Project, names: Names) -> Iterator[ResultLin
 def warn_of_private_entries(settings: Settings, survey: NameSurvey) -> Iterator[ResultLine]:
     """Yield a warning for each `exposure` with a host or a name that the public site doesn't show."""
     file = next((file for file, _ in find_options(CONFIG)), CONFIG)
-    clusters = [settings.of_cluster(name) for name in settings.clusters] or [settings]
+    clusters = settings.list_clusters()
     for stated, cluster in {cluster.exposure: cluster for cluster in clusters}.items():
         private = _list_private_entries(stated, survey) if stated else []
         if not (stated and private):
