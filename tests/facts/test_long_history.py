@@ -23,6 +23,7 @@ DAYS = st.integers(0, 3).map(lambda day: FIRST_DAY + timedelta(days=day))
 @pytest.mark.slow
 @given(st.lists(st.builds(State, DAYS, versions=VALUES, down=VALUES, traffic=VALUES), max_size=6))
 def test_skimming_keeps_the_last_state_and_all_changes(lines):
+    lines.sort(key=lambda line: line.at)  # other orders come from a wrong clock
     whole = list(unfold(lines))
     skimmed = skim(lines)
     assert skimmed[-1:] == whole[-1:]

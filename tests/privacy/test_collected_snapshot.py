@@ -61,8 +61,9 @@ def push(file):
 
 def read_days():
     """Return the day of the facts that a build shows, and those of its history."""
-    with override(sources=["snapshot.age"]):
-        edition = read_site(load_settings(CONFIG), FIRST_DAY + timedelta(days=9))
+    now = FIRST_DAY + timedelta(days=9)
+    with override(sources=["snapshot.age"]), time_machine.travel(now):
+        edition = read_site(load_settings(CONFIG), now)
     days = [(state.at.date() - FIRST_DAY.date()).days for state in edition.clusters[0].past]
     return (edition.facts.observed_at.date() - FIRST_DAY.date()).days, days
 
@@ -80,6 +81,15 @@ def test_the_newer_snapshot_counts_and_no_day_is_lost():
     assert read_days() == (3, [0, 1, 2, 3])
     Path("snapshot.age").unlink()
     assert read_days() == (3, [0, 1, 2, 3])
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_a_snapshot_from_the_future_does_not_hide_the_collectors():
+    run("snapshot", "snapshot.age", day=0)
+    run("snapshot", "snapshot.age", day=400)
+    collect(1)
+    assert read_days() == (1, [0, 1])
 
 
 @pytest.mark.slow

@@ -36,6 +36,7 @@ from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.fleet import Cluster, find_twins, unread
 from kubefolio.facts.merge import seen
 from kubefolio.facts.past.uptime_history import Memory
+from kubefolio.facts.present import correct_time
 from kubefolio.facts.problems import find_stand_ins
 from kubefolio.facts.snapshot import read_snapshot
 from kubefolio.sources.prometheus.silence import giving_up_once
@@ -205,12 +206,13 @@ class _ClusterReader:
         """
         problems: list[Problem] = []
         facts = read_live(settings, self.now, self.wanted, problems.extend)
+        now = correct_time(self.now, facts)
         if self.with_track_record:
             # Past commits are slow to read. Visitors wait for a pod's first site, and `review` throws its site away.
             skips_past_commits = self.policy.is_first_page or self.policy.is_trial
-            facts = add_track_record(facts, settings, self.now, self.report, reads_past=not skips_past_commits)
+            facts = add_track_record(facts, settings, now, self.report, reads_past=not skips_past_commits)
         # The pod that serves the site only becomes Ready through its first build, which would show it as starting.
-        if self.policy.stays_online and (facts_once_served := finish_own_start(facts, self.now)):
+        if self.policy.stays_online and (facts_once_served := finish_own_start(facts, now)):
             return LiveFacts(facts_once_served, tuple(problems), is_starting=True)
         return LiveFacts(facts, tuple(problems))
 

@@ -30,6 +30,7 @@ from kubefolio.config.mkdocs_yml import find_options
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, choose_texts
 from kubefolio.facts.kind_names import list_full_names
+from kubefolio.facts.present import correct_time
 from kubefolio.facts.snapshot import PRIVATE_FILE
 from kubefolio.measures import measure_on_demand
 from kubefolio.measures.fleet import measure_fleet
@@ -160,7 +161,8 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
     everyday = {names.refer(name, withholds_shared=True): words for name, words in setup.profile.everyday.items()}
     publisher = Publisher(edition.decisions) if edition.names else None
     labels = Labels(*edition.clusters)
-    site = replace(setup.site, now=read_at, catalogue=catalogue, publisher=publisher, labels=labels)
+    now = read_at and correct_time(read_at, *(cluster.facts for cluster in edition.clusters if cluster.is_live))
+    site = replace(setup.site, now=now, catalogue=catalogue, publisher=publisher, labels=labels)
     if edition.facts.example and setup.project.settings.decisions.audit == "ask":  # the demo has nothing to hide
         site = replace(site, has_private_audit=False)
     return MeasuredSite(

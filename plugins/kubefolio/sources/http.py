@@ -8,6 +8,10 @@ import socket
 import ssl
 import time
 from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import field
+from datetime import timedelta
+from email.utils import mktime_tz, parsedate_tz
 from functools import cache, partial
 from http import HTTPStatus
 from http.client import HTTPResponse, responses
@@ -84,11 +88,27 @@ class ServerConnection:
     pool: PoolManager
     headers: Mapping[str, str]
     limits: Limits
+    _leads_s: list[float] = field(default_factory=list, init=False, compare=False)
+    """How far the date of each answer was ahead of this computer's clock."""
 
     def __post_init__(self) -> None:
         """Let the pool open only `Bounded` connections."""
         pools = self.pool.pool_classes_by_scheme
         self.pool.pool_classes_by_scheme = {scheme: _bound_pool(pool) for scheme, pool in pools.items()}
+
+    @property
+    def server_ahead(self) -> timedelta | None:
+        """Return how far the server's clock is ahead of this computer's; None if no answer had a date.
+
+        A proxy may repeat an old answer with its date, so the latest date counts.
+        """
+        return timedelta(seconds=round(max(self._leads_s))) if self._leads_s else None
+
+    def _note_date(self, headers: Mapping[str, str]) -> None:
+        is_cached = "age" in headers
+        with suppress(ValueError, OverflowError):  # there's no such date
+            if not is_cached and (date := parsedate_tz(headers.get("date", ""))):
+                self._leads_s.append(mktime_tz(date) - time.time())
 
     def get(self, path: str, deadline: float | None = None) -> bytes:
         """Return the body of an answer, or raise FetchError; a redirect is an error, so no other host gets a token."""
@@ -122,6 +142,7 @@ class ServerConnection:
             limit_s = min(CONNECT_S, self.limits.read_s) if waited_s < read_s else self.limits.read_s
             reason, again = _describe(error, limit_s)
             raise FetchError(reason, is_transient=again) from error
+        self._note_date(response.headers)
         try:
             body = _read_body(response, self.limits, deadline)
         finally:

@@ -30,6 +30,11 @@ import os, sys
 sys.modules["pytest"] = None  # time_machine would import it for each command
 import time_machine
 time_machine.travel(float(os.environ["NOW"])).start()
+import http.client
+def begin(answer, begin=http.client.HTTPResponse.begin):
+    begin(answer)
+    del answer.headers["Date"]  # the API server can't travel along
+http.client.HTTPResponse.begin = begin
 """
 
 

@@ -36,7 +36,7 @@ class Answer:
     status: int = 200
     body: bytes = field(repr=False, default=b"")
     headers: tuple[tuple[str, str], ...] = (("Content-Type", "application/json"),)
-    """All but Content-Length, Date and Connection."""
+    """All but Content-Length and Connection."""
 
 
 class Wire(Protocol):

@@ -104,7 +104,7 @@ class _Handler(BaseHTTPRequestHandler):
     do_GET = do_POST = do_PUT = do_PATCH = do_DELETE = _answer  # noqa: N815 - the base class looks for these names
 
     def head(self, answer: Answer, length: int | None) -> None:
-        self.send_response(answer.status)
+        self.send_response_only(answer.status)  # without a date, so that a client may travel in time
         for name, text in answer.headers:
             self.send_header(name, text)
         if length is None:

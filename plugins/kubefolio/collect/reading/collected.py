@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 
 from kubefolio.collect.options import PrivacyOptions
@@ -15,6 +16,7 @@ from kubefolio.collect.reading.snapshots import Snapshot, open_snapshot, parse_s
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.sources.gitops.files import git
+from kubefolio.support.clock import is_future
 from kubefolio.support.errors import LockedSnapshotError, SnapshotError, SourceError
 
 _MAX_LABEL = 63
@@ -76,9 +78,16 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
         collected = parse_snapshot(data, name, aliases)
     except SnapshotError as error:
         raise SnapshotError(_explain_unreadable(branch, error)) from error
-    newer = max(collected, committed, key=lambda snapshot: str(snapshot.facts.observed_at or ""))
+    newer = max(collected, committed, key=_rank_by_time)
     # Each line names its base, so one text after another is a history, as after Git's union merge.
     return replace(newer, history=committed.history + collected.history)
+
+
+def _rank_by_time(snapshot: Snapshot) -> tuple[bool, str]:
+    """Rank a snapshot from the future below the other, which it would otherwise hide until its date."""
+    read_at = snapshot.facts.observed_at
+    is_possible = read_at is not None and not is_future(read_at, datetime.now(UTC))
+    return is_possible, str(read_at or "")
 
 
 def read_branch(path: Path) -> tuple[str, bytes]:

@@ -17,6 +17,7 @@ from kubefolio.facts.grouping.corrections import Split
 from kubefolio.facts.metrics import Query
 from kubefolio.facts.named_kinds import NamedKind, lose_kinds
 from kubefolio.facts.past.uptime_history import NO_MEMORY, Memory
+from kubefolio.facts.present import correct_time
 from kubefolio.facts.problems import describe_error, sum_up_charts
 from kubefolio.measures import Catalogue
 from kubefolio.model.zones import locate, state_exposure
@@ -87,6 +88,7 @@ def read_sources(
     fields: dict[str, Any] = {}
     if sources.kubernetes:
         fields |= kubernetes.read(sources.kubernetes, now, progress, report, kinds)
+        now = correct_time(now, FactSet(version=fields["version"]))
     if sources.gitops:
         # With a cluster, the named kinds (the option `kinds`) come from there and replace Git's. The Git reader then
         # only needs them to keep their objects out of its cache, so its warnings about them are dropped.

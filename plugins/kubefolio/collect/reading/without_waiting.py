@@ -20,6 +20,7 @@ from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.merge import seen
 from kubefolio.facts.past.uptime_history import NO_MEMORY
+from kubefolio.facts.present import correct_time
 from kubefolio.facts.problems import is_failure
 from kubefolio.measures import Catalogue
 from kubefolio.sources.kubernetes.client import KubernetesSettings
@@ -110,7 +111,13 @@ def complete_snapshot(
         return facts
 
     def prepare(cluster: FactSet) -> Callable[[], FactSet]:
-        arguments = (cluster, source.prometheus, source.kubernetes, catalogue.queries, late.read_at)
+        arguments = (
+            cluster,
+            source.prometheus,
+            source.kubernetes,
+            catalogue.queries,
+            correct_time(late.read_at, cluster),
+        )
         return partial(add_metrics, *arguments, exposure=source.exposure)
 
     facts = late.add(name, facts, Question(source.prometheus, source.kubernetes, is_final=True), prepare)

@@ -6,26 +6,27 @@ from collections.abc import Collection, Sequence
 from pathlib import Path
 
 from kubefolio.collect.reading.snapshots import open_snapshot
-from kubefolio.collect.recording.history import Show, open_history
+from kubefolio.collect.recording.history import Show, open_history, skim_lines
 from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.past.hidden_versions import rename_lines
-from kubefolio.facts.past.history import History, State, skim, skip_misdated
+from kubefolio.facts.past.history import History, State
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.facts.past.merging import merge_histories
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.support.files import write_whole
 
 
-def skim_with_collected(collected: str, settings: Settings, show: Show = str) -> History:
+def skim_with_collected(collected: str, settings: Settings, show: Show = str, facts: FactSet | None = None) -> History:
     """Return the states of a collector's history, whose text is `collected`, merged with the site's own.
 
     `show` gives each name's public form. To save memory, only the last state has the groups that grow daily.
     """
     histories = (_decode(collected), open_history(settings.history, settings.aliases).join())
     lines = rename_lines(_merge(histories, settings.rebuilt_from), show)
-    return History(skip_misdated(skim(lines)))
+    return skim_lines(lines, facts)
 
 
 def add_committed_history(project: Project, snapshot: Path) -> None:

@@ -4,28 +4,30 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Collection
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
+
+from msgspec.structs import replace
 
 from kubefolio.collect.recording.stored_history import StoredHistory, find_key
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.past.hidden_past import end_observation, merge_by_time, put_back, select_applications
 from kubefolio.facts.past.hidden_versions import rename_lines
-from kubefolio.facts.past.history import History, State, add_state, skim, skip_misdated, unfold
+from kubefolio.facts.past.history import GROWING_GROUPS, History, State, add_state, skim, skip_misdated, unfold
 from kubefolio.facts.past.history_file import has_conflict
 from kubefolio.facts.past.history_parts import IsPublic, select_public, update_private
+from kubefolio.facts.past.misdated import drop_misdated
 from kubefolio.facts.past.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue
 from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.encryption import is_strong
+from kubefolio.support.clock import CLOCK_SKEW
 from kubefolio.support.errors import SnapshotError
 from kubefolio.support.files import find_asset
 from kubefolio.support.git_ignore import merge_by_union
 from kubefolio.support.programs import run
 
-CLOCK_SKEW = timedelta(minutes=5)
-"""How far the clocks of two machines may differ."""
 _USUAL_KEY = AliasSettings()
 _SHARED_BRANCHES = ("@{upstream}", "origin/HEAD", "origin/main")
 """Where other computers add to a history. The clone that first pushed a repository may lack `origin/HEAD`."""
@@ -40,7 +42,7 @@ def read_history(path: str | Path, show: Show = str, *, aliases: AliasSettings =
     Without your alias key, they lack the values that your site hides.
     """
     lines = rename_lines(open_history(path, aliases).join(), show)
-    return History(skip_misdated(list(unfold(lines))))
+    return History(skip_misdated(list(unfold(drop_misdated(lines, GROWING_GROUPS)))))
 
 
 def open_history(path: str | Path, aliases: AliasSettings) -> StoredHistory:
@@ -49,17 +51,38 @@ def open_history(path: str | Path, aliases: AliasSettings) -> StoredHistory:
 
 
 def skim_history(
-    path: str | Path, show: Show = str, *, aliases: AliasSettings = _USUAL_KEY, with_hidden: bool = False
+    path: str | Path,
+    show: Show = str,
+    *,
+    aliases: AliasSettings = _USUAL_KEY,
+    with_hidden: bool = False,
+    facts: FactSet | None = None,
 ) -> History:
     """Return what `read_history` does, in far less memory: only the last state has the `GROWING_GROUPS`.
 
-    `with_hidden` adds the past of hidden applications, for the private site.
+    `with_hidden` adds the past of hidden applications, for the private site. For `facts`, see `skim_lines`.
     """
     stored = open_history(path, aliases)
     lines = put_back(stored.join(), stored.hidden) if with_hidden else stored.join()
     del stored
     lines = rename_lines(lines, show)
-    return History(skip_misdated(skim(lines)))
+    return skim_lines(lines, facts)
+
+
+def skim_lines(lines: list[State], facts: FactSet | None) -> History:
+    """Return the states that no wrong clock dated. If they're to go with `facts`, that includes any in the future."""
+    if not (lines and facts and facts.observed_at):
+        return History(skip_misdated(skim(lines)))
+    present = _find_present(facts.observed_at)
+    states = skim(lines, present)
+    days = {group: getattr(states[-1], group) for group in GROWING_GROUPS}
+    past = skip_misdated([*states, State(present)])[:-1]
+    return History((*past[:-1], replace(past[-1], **days)) if past else ())
+
+
+def _find_present(observed_at: datetime) -> datetime:
+    """Return the latest time that a line can truly have. Facts may be old, or this computer's clock behind."""
+    return max(observed_at, datetime.now(UTC)) + CLOCK_SKEW
 
 
 def is_other_history(past: History, facts: FactSet, rebuilt_from: Collection[str] = ()) -> bool:
@@ -173,6 +196,9 @@ def _append(
         if listed_again := select_applications(hidden, lambda name: show(name) in listed):
             lines = put_back(lines, rename_lines(listed_again, show))
             past = skim(lines)
+        if lines and max(line.at for line in lines) > min(lines[-1].at, state.at):
+            past = skim(lines, state.at)  # a clock was wrong, and this state's time tells which lines it dated
+            state = take(past[-1]) or state
         last = past[-1] if past else State(state.at)
         if _is_other(last.cluster, state.cluster, rebuilt_from):
             raise SnapshotError(describe_other_history(path, last.cluster))
@@ -222,7 +248,7 @@ def _is_latest(state: State, past: list[State]) -> bool:
 
     Those come from a wrong clock, and would otherwise block all recording until their date.
     """
-    present = max(state.at, datetime.now(UTC)) + CLOCK_SKEW
+    present = _find_present(state.at)
     return not any(state.at <= recorded.at <= present for recorded in past)
 
 

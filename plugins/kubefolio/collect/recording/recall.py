@@ -26,7 +26,7 @@ def recall_uptime(settings: CollectingOptions, report: ReportProblems, cluster: 
     Prometheus drops old days, so its reader adds to these. A private site's traffic comes from the cache instead, since
     a history only gets public data.
     """
-    past = skim_history(settings.history, aliases=settings.aliases)
+    past = skim_history(settings.history, aliases=settings.aliases, facts=cluster)
     is_ours = past and not is_other_history(past, cluster, settings.rebuilt_from)
     values = past[-1].uptime if is_ours else None
     downtime = (past[-1].down if is_ours else None) or {}

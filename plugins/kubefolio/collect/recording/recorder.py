@@ -82,9 +82,11 @@ class Recorder:
         if cluster.facts.example:
             return read_example_history()
         if cluster.collected_history:
-            return skim_with_collected(cluster.collected_history, settings, self.edition.recall)
+            return skim_with_collected(cluster.collected_history, settings, self.edition.recall, cluster.facts)
         is_private = cluster.facts.edition == "private"
-        return skim_history(settings.history, self.edition.recall, aliases=settings.aliases, with_hidden=is_private)
+        return skim_history(
+            settings.history, self.edition.recall, aliases=settings.aliases, with_hidden=is_private, facts=cluster.facts
+        )
 
     def _attach_history(self, cluster: Cluster, *, records: bool) -> Cluster:
         """Return a cluster with its history, which is left empty if the file is another cluster's.

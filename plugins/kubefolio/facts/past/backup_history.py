@@ -144,6 +144,8 @@ def _record_runs(record: Values, backups: Sequence[Backup], now: datetime) -> No
     last_run_at = max(outcomes)[0]
     now = max(now, last_run_at)  # one may have ended while the cluster was read
     counted_until = read_time(record, _COUNTED_UNTIL)
+    if counted_until:  # a misdated recording may have counted later runs, though its marker is dropped
+        counted_until = max(counted_until, read_time(record, LAST_RUN_AT) or counted_until)
     listed = Counter((time.date(), is_complete) for time, is_complete in outcomes)
     new = Counter((time.date(), is_complete) for time, is_complete in outcomes if time > (counted_until or now))
     days = [now.date() - timedelta(days=age) for age in range(DAYS)]

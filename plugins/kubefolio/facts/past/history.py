@@ -1,7 +1,7 @@
 """The history of a cluster: its state at each collection. A line says what changed since the one before.
 
 Nothing is recorded from data that's older than the newest line, unless a wrong clock dated that line in the future.
-Such a line stays in the file, but the site stops showing it after the next recording.
+Such a line stays in the file, but stops counting with the next recording: see `misdated`.
 
 Without Argo CD or Flux, an addition is missed if it makes the grouping split a namespace into several applications. An
 application that's no longer hidden can be listed as added.
@@ -10,7 +10,6 @@ application that's no longer hidden can be listed as added.
 from __future__ import annotations
 
 import re
-from bisect import bisect_right
 from collections import ChainMap
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -22,6 +21,7 @@ import msgspec
 
 from kubefolio.facts.image import COMMIT
 from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.past.misdated import drop_misdated, find_well_dated
 from kubefolio.facts.software import plain
 from kubefolio.facts.track_record import withhold_recorded
 from kubefolio.support.language import tr
@@ -156,13 +156,17 @@ def unfold(lines: Iterable[State]) -> Iterator[State]:
         yield state
 
 
-def skim(lines: Sequence[State]) -> list[State]:
-    """Return the state at each line. Only the last has the growing groups: a copy in each takes quadratic memory."""
+def skim(lines: Sequence[State], present: datetime | None = None) -> list[State]:
+    """Return the state at each line. Only the last has the growing groups: a copy in each takes quadratic memory.
+
+    These lack what a wrong clock recorded. `present` is the time of a state that's about to be added.
+    """
     without_days = dict.fromkeys(GROWING_GROUPS)
     states = list(_share_versions(lines, unfold(msgspec.structs.replace(line, **without_days) for line in lines)))
+    trusted = list(drop_misdated(lines, GROWING_GROUPS, present))
     for group in GROWING_GROUPS:
         values: Values = {}
-        for line in lines:
+        for line in trusted:
             values |= getattr(line, group) or {}
         if values:
             kept = {key: value for key, value in values.items() if value is not None}
@@ -189,18 +193,7 @@ def _flatten(values: Values | ChainMap[str, Any] | None) -> Values:
 
 def skip_misdated(states: Sequence[State]) -> list[State]:
     """Return the longest chronological run that ends with the last state. A wrong clock dated the others."""
-    ends: list[int] = []  # for each length of a run, the state that ends it earliest
-    predecessors: list[int] = []
-    for index, state in enumerate(states):
-        length = bisect_right(ends, state.at, key=lambda end: states[end].at)
-        predecessors.append(ends[length - 1] if length else -1)
-        ends[length : length + 1] = [index]
-    run = []
-    index = len(states) - 1
-    while index >= 0:
-        run.append(states[index])
-        index = predecessors[index]
-    return run[::-1]
+    return [states[position] for position in find_well_dated([state.at for state in states])]
 
 
 def subtract_state(state: State, last: State) -> State:
@@ -229,12 +222,19 @@ def add_state(lines: list[State], last: State, state: State) -> list[State]:
     new = subtract_state(state, last)
     if samples := new.track_record:  # earlier samples of these days may have an application that's hidden by now
         lines = [_drop_samples(line, samples) for line in lines]
+    # A leap in time may come from a wrong clock, so it only thins out the past once the next recording confirms it.
+    now = min(state.at, last.at + timedelta(days=1))
+    lines = [*lines, new]
+    well_dated = set(find_well_dated([line.at for line in lines]))
     kept: list[State] = []
-    for line in (*lines, new):
-        if kept and find_period(kept[-1].at, state.at) == find_period(line.at, state.at):
+    last_period = None
+    for position, line in enumerate(lines):
+        period = (find_period(line.at, now), position in well_dated)  # a misdated line mustn't mix with a true one
+        if period == last_period:
             kept[-1] = join_line(kept[-1], line)
         else:
             kept.append(line)
+        last_period = period
     return kept
 
 

@@ -15,6 +15,7 @@ from kubefolio.facts.past.backup_history import drop_older_restore, merge_backup
 from kubefolio.facts.past.day_ranges import widen_ranges
 from kubefolio.facts.past.delivery_history import merge_deployments
 from kubefolio.facts.past.history import GROUPS, GROWING_GROUPS, State, Values, join_line, subtract_state
+from kubefolio.facts.past.misdated import drop_misdated
 from kubefolio.facts.past.traffic_history import merge_traffic
 from kubefolio.facts.past.uptime_history import merge_uptime
 
@@ -90,7 +91,7 @@ def _list_branches(lines: Sequence[Branched], shared: int) -> list[_Branch]:
         while position is not None and position >= shared:
             line, position = lines[position]
             backwards.append(line)
-        branches.append(_Branch(backwards[::-1], has_own_start=position is None))
+        branches.append(_Branch(list(drop_misdated(backwards[::-1], GROWING_GROUPS)), has_own_start=position is None))
     return sorted(branches, key=lambda branch: branch.lines[-1].at)
 
 
