@@ -161,8 +161,9 @@ def _choose_new_key(settings: Settings, old_file: Path, old_key: bytes, notices:
     if has_key(settings.aliases):
         key = read_key(settings.aliases, ignore)
         if key == old_key or has_fingerprint(_find_old_fingerprint(settings), key):
+            holder = _name_holder(settings)
             raise SettingsError(
-                f"{_name_holder(settings)} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
+                f"{holder} already has this computer's key. For a new one, move its file, and unset {KEY}.\n"
                 "To replace a snapshot of an earlier key: kubefolio snapshot --accept-loss"
             )
     if old_key:
