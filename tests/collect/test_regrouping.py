@@ -277,14 +277,14 @@ MISTAKES = {
 
 
 @pytest.mark.parametrize(
-    ("command", "names"), [("build", "{}"), ("snapshot", "{hide: [quokka, shop], others: publish}")]
+    ("command", "names"), [("build", "{}"), ("snapshot snapshot.json", "{hide: [quokka, shop], others: publish}")]
 )
 def test_mistakes_in_options_bring_no_private_name_into_the_log(tmp_path, caplog, command, names):
     write(tmp_path / "repository", FILES)
     plugins = [{"kubefolio": {"sources": {"gitops": "../repository"}, **MISTAKES}}, "kubefolio/gate"]
     config = json.dumps({"site_name": "Lab", "theme": "material", "plugins": plugins})
     files = {"mkdocs.yml": config, "public.yml": f"names: {names}", "docs/index.md": "Hello"}
-    output = " ".join(run(command, "-C", write(tmp_path / "lab", files)).output.split()) + caplog.text
+    output = " ".join(run(*command.split(), "-C", write(tmp_path / "lab", files)).output.split()) + caplog.text
     assert "unknown application 'qoukka'. Use its name" in output
     assert [name for name in ("quokka", "ledger", "books") if name in output] == []
-    assert command == "snapshot" or "Did you mean 'gitea'?" in output
+    assert command != "build" or "Did you mean 'gitea'?" in output

@@ -32,10 +32,10 @@ def test_a_build_names_the_newly_public_applications_once(tmp_path):
 @pytest.mark.slow
 def test_a_computer_that_never_built_the_site_asks_the_history(tmp_path):
     site = start_site(tmp_path, GRAFANA)
-    site.succeed("snapshot")
+    site.succeed("snapshot", "snapshot.json")
     install(site, GRAFANA, MEALIE)
     assert "newly public: mealie." in site.succeed("build")
-    assert "newly public: mealie." in site.succeed("snapshot")
+    assert "newly public: mealie." in site.succeed("snapshot", "snapshot.json")
 
 
 @pytest.mark.slow

@@ -330,7 +330,7 @@ def test_the_past_of_hidden_software_leaves_the_history_and_comes_back(tmp_path)
             set_cluster(site, [JELLYFIN, *([run("media/sonarr", f"linuxserver/sonarr:{version}")] if version else [])])
             moment = (now - timedelta(days=days_ago)).timestamp()
             os.utime(tmp_path / "cluster.json", (moment, moment))
-            site.succeed("snapshot")
+            site.succeed("snapshot", "snapshot.json")
         return [(change.kind, change.name, change.after) for change in read_history(tmp_path / "history.jsonl").changes]
 
     published = "names: {publish: [sonarr]}"

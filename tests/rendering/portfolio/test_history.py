@@ -10,6 +10,7 @@ import msgspec
 import pytest
 from click.testing import CliRunner
 
+from kubefolio.api import read_history
 from kubefolio.cli import main
 from kubefolio.facts.base import Missing, Reading
 from kubefolio.facts.factset import FactSet
@@ -32,7 +33,7 @@ def collect(folder: Path, facts: FactSet) -> int:
     write_snapshot(facts, folder / "private.json")
     done = CliRunner().invoke(main, ["snapshot", "snapshot.json", "--from", "private.json"])
     assert done.exit_code == 0, done.output
-    return len((folder / "history.jsonl").read_text("utf-8").splitlines())
+    return len(read_history(folder / "history.jsonl"))
 
 
 @pytest.mark.slow
