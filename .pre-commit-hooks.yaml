@@ -1,11 +1,11 @@
 - id: kubefolio-check
   name: kubefolio check
-  description: Test the claims in your pages, and look for private names
+  description: Keep private data out of your commits and pushes
   entry: kubefolio check -q --skip-site
   language: python
   verbose: true # a check that passes may say that the cluster didn't answer
   pass_filenames: false
-  files: \.(ya?ml|md|json)$
+  always_run: true # a push also sends the files that its last commit no longer has
 - id: kubefolio-readme
   name: kubefolio readme
   description: Update the tables in your README

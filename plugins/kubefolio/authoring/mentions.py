@@ -18,9 +18,16 @@ def find_mentions(project: Project, known: Collection[KnownValue], names: Names)
 
     A mention in a file's path has line 0. Each comes with the entry by which the owner can accept it.
     """
+    return find_mentions_in(read_own_words(project), known, names)
+
+
+def find_mentions_in(
+    own_words: Iterable[tuple[str, str, str]], known: Collection[KnownValue], names: Names
+) -> list[PrivateMention]:
+    """Return such mentions in some of the files that `read_own_words` yields."""
     index = KnownIndex(known)
     mentions = []
-    for file, path_words, text in read_own_words(project) if known else ():
+    for file, path_words, text in own_words if known else ():
         for number, line in enumerate((path_words, *text.split("\n"))):
             found = index.find(line.encode(errors="replace").lower())
             for value in sorted({value for value, _, _ in found}):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -88,15 +88,23 @@ def read_prose(project: Project) -> Iterator[str]:
 
 def read_own_words(project: Project) -> Iterator[tuple[str, str, str]]:
     """Yield each file that can reach the public site, with the owner's words in its path and in its text."""
+    yield from select_own_words(project, list_unpublished(project), list_private(project), lambda _file: True)
+
+
+def select_own_words(
+    project: Project, drafts: Collection[str], private: Collection[str], is_wanted: Callable[[str], bool]
+) -> Iterator[tuple[str, str, str]]:
+    """Yield that for some files, by their paths in the site's folder. `drafts` and `private` are paths in docs/."""
     docs = project.docs
-    private = list_private(project)
-    unpublished = {docs / path for path in list_unpublished(project) | private}
+    unpublished = {docs / path for path in (*drafts, *private)}
     folder = f"{_name(docs, project.folder)}/"
     for file, text in read_own_files(project, unpublished):
-        as_in_starter = f"docs/{file.removeprefix(folder)}" if file.startswith(folder) else file
-        yield file, *_keep_own_words(as_in_starter, text, private)
+        if is_wanted(file):
+            as_in_starter = f"docs/{file.removeprefix(folder)}" if file.startswith(folder) else file
+            yield file, *_keep_own_words(as_in_starter, text, private)
     for path in list_docs(docs):
-        if docs / path not in unpublished and not _read_text(docs / path):  # a picture, or large or packed
+        is_published = is_wanted(f"{folder}{path}") and docs / path not in unpublished
+        if is_published and not _read_text(docs / path):  # a picture, or large or packed
             yield f"{folder}{path}", path, _unpack(docs / path)
 
 

@@ -13,7 +13,7 @@ import click
 
 from kubefolio.authoring.written import read_pages
 from kubefolio.cli.claim_findings import check_own_claims
-from kubefolio.cli.commit_check import CommitCheck
+from kubefolio.cli.hook import check_for_hook
 from kubefolio.cli.options import CONFIG, need_site, site_options
 from kubefolio.cli.rehearsal import rehearse_build
 from kubefolio.cli.reviewing.undecided import check_names
@@ -25,7 +25,7 @@ from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
 from kubefolio.collect.source_problems import WITHOUT_CLUSTER, WITHOUT_ONE_CLUSTER
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
 from kubefolio.config.overrides import FROM, PROMETHEUS
-from kubefolio.config.project import Project, load_project
+from kubefolio.config.project import Project
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.problems import failed_sources, is_failure, is_for_doctor
 from kubefolio.pipeline.rules import qualify_scan
@@ -70,26 +70,24 @@ def check_command(
             ctx.exit(show(ask_about_proposals()))
         ctx.exit(show(list_proposals()))
 
-    is_git_hook = skip_site and not folder
-    commit = CommitCheck(load_project(CONFIG)) if is_git_hook else None
-    site = commit.site if commit else open_site()
+    if skip_site and not folder:
+        ctx.exit(show(check_for_hook()))
+
+    site = open_site()
     site_dir = folder or site.project.output_dir
     only_owner_reads = _prints_to_terminal(ctx) and not os.environ.get("CI")  # CI logs may be public
-    reminds_of_names = strict or not is_git_hook  # a Git hook would repeat the reminder at each commit
     shows_weak_points = private or only_owner_reads
     is_report = bool(ctx.meta.get("form"))  # a format of `-o` needs the file and line of each claim
     findings = [
         *_describe_sources(site),
         *_check_front_matter(site.project),
         *check_own_claims(site, is_private=shows_weak_points, folds_unverified=not is_report),
-        *_check_names(site, strict=strict, reminds_of_names=reminds_of_names),
+        *_check_names(site, strict=strict),
     ]
 
     in_trial_build = rehearse_build(site)
-    in_last_build = [] if is_git_hook else list(_scan_built_site(site, site_dir))  # a commit doesn't include it
+    in_last_build = list(_scan_built_site(site, site_dir))
     findings = _add_build_findings(site, findings, in_last_build, in_trial_build)
-    if commit:  # a source that's out of reach needn't stop a commit
-        findings = commit.judge(findings)
     ctx.exit(show(findings))
 
 
@@ -101,11 +99,11 @@ def _prints_to_terminal(ctx: click.Context) -> bool:
 # --- what needs no build
 
 
-def _check_names(site: OwnSite, *, strict: bool, reminds_of_names: bool) -> Iterator[ResultLine]:
+def _check_names(site: OwnSite, *, strict: bool) -> Iterator[ResultLine]:
     """Yield the names that still need a review, which `strict` makes an error."""
     names = site.edition.names  # only a public site has names to review
     is_demo = site.edition.facts.example  # its names are invented
-    if names and not is_demo and reminds_of_names:
+    if names and not is_demo:
         yield from check_names(names, strict=strict, shown=[cluster.facts for cluster in site.edition.clusters])
 
 

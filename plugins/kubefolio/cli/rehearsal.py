@@ -51,7 +51,7 @@ def rehearse_build(site: OwnSite) -> list[ResultLine]:
     findings = []
     for problem in rehearsal.log.reported:
         finding = ResultLine.of(problem, "error", "Pages")
-        # Git's plugins warn of a page until it's committed, so also in a hook.
+        # Git's plugins warn of a page until it's committed, so also when its author checks it.
         is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
@@ -70,17 +70,17 @@ def _has_our_plugin(site: OwnSite) -> bool:
 
 
 def _scan_as_written(site: OwnSite, reason: str) -> Iterator[ResultLine]:
-    """Scan the pages as they're written. pre-commit's environment, for one, lacks the site's other plugins."""
+    """Scan the pages as they're written. The environment may lack the site's other plugins."""
     if site.build.site.is_private:
         return
     if _has_our_plugin(site):
         yield ResultLine(
             "warning", f"can't be built here, so they're only scanned as they're written\n{reason}", "Pages"
         )
-    yield from scan_pages(site)
+    yield from _scan_pages(site)
 
 
-def scan_pages(site: OwnSite) -> list[ResultLine]:
+def _scan_pages(site: OwnSite) -> list[ResultLine]:
     """Return an error for each private value in the owner's pages, without building them."""
     docs = site.project.docs
     # As .txt, since archives are unpacked already, and pictures only have their names.

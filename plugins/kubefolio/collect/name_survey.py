@@ -36,6 +36,12 @@ def survey_names(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: R
     return NameSurvey(redactor.names, redactor.known_values, redactor.texts.by_mark, shown)
 
 
+def survey_for_scan(settings: PrivacyOptions, shown: tuple[FactSet, ...]) -> Edition:
+    """Return an edition without facts, which knows what the scan looks for. It checks the key as `survey_names` does."""
+    redactor = make_redactor(settings, shown, ignore)
+    return Edition((), redactor.known_values, redactor.names, hidden_software=redactor.hidden_software)
+
+
 def list_scan_names(settings: PrivacyOptions, facts: FactSet) -> ScanNames:
     """Return the names in private facts that no page shows. This neither needs a key nor creates one."""
     decisions = read_decisions(settings)

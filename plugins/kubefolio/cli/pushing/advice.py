@@ -1,0 +1,80 @@
+"""Say what has stopped a push or a commit, and how to get out."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+
+from kubefolio.cli.pushing.commits import Commit
+from kubefolio.cli.pushing.judge import Exposure
+from kubefolio.cli.pushing.remote import Remote
+from kubefolio.cli.terminal.output import ResultLine, count
+
+_SHOWN = 20
+_SHORT_ID = 9
+
+
+def list_exposures(exposures: Sequence[Exposure], *, names_commits: bool) -> Iterator[ResultLine]:
+    """Yield an error for each of the first exposures, and one that counts the rest."""
+    for exposure in exposures[:_SHOWN]:
+        text = exposure.what
+        if names_commits and exposure.commit:
+            commit = f"commit {exposure.commit[:_SHORT_ID]}"
+            text = f"{text}, in {commit}" if exposure.file else f"{commit}: {text}"
+        yield ResultLine("error", text, file=exposure.file, line=exposure.line)
+    if len(exposures) > _SHOWN:
+        yield ResultLine("error", f"and {count(len(exposures) - _SHOWN, 'more finding')}")
+
+
+def explain_push(exposures: Sequence[Exposure], commits: Sequence[Commit], remote: Remote) -> ResultLine:
+    """Return the ways out of a stopped push. `commits` are those that the remote lacks, the oldest first."""
+    lines = ["Nothing was pushed, since anyone may be able to read that remote."]
+    if any(exposure.commit for exposure in exposures):
+        lines.append("A later commit that removes these doesn't help: a push sends every commit.")
+        lines.append("With that branch checked out, undo the unpushed commits. Your files stay as they are:")
+        lines.append(f"  {_spell_undo(exposures, commits)}")
+        lines += _list_corrections(exposures)
+        lines.append("Then commit and push again. A tag on those commits has to be made again too.")
+    else:
+        lines.append("Rename the branch, or make the tag again.")
+    lines.append(f"If only people you trust can read the remote, say so once:\n  {remote.declaration}")
+    lines.append("If all of this may be public: git push --no-verify")
+    return ResultLine("error", "\n".join(lines))
+
+
+def explain_commit(exposures: Sequence[Exposure], remotes: Sequence[Remote]) -> ResultLine:
+    """Return the ways out of a stopped commit. `remotes` are those that anyone may be able to read."""
+    lines = ["This commit has something private.", *_list_corrections(exposures)]
+    if remotes:
+        lines.append("If only people you trust can read your remote, say so once:")
+        lines += (f"  {remote.declaration}" for remote in remotes)
+    lines.append("To check your pushes instead of your commits: kubefolio init --hook")
+    return ResultLine("error", "\n".join(lines))
+
+
+def _spell_undo(exposures: Sequence[Exposure], commits: Sequence[Commit]) -> str:
+    """Return the command that takes a branch back to before its first exposure, and leaves the files on disk."""
+    exposing = {exposure.commit for exposure in exposures}
+    by_id = {commit.id: commit for commit in commits}
+    holding = set(exposing)  # with all that follows from them, such as a merge
+    for each in commits:
+        if holding.intersection(each.parents):
+            holding.add(each.id)
+    commit = next(each for each in reversed(commits) if each.id in holding)
+    while commit.parents and commit.parents[0] in holding:
+        commit = by_id[commit.parents[0]]
+    if commit.parents:
+        return f"git reset {commit.parents[0][:_SHORT_ID]}"
+    return "git update-ref -d HEAD && git reset"
+
+
+def _list_corrections(exposures: Sequence[Exposure]) -> Iterator[str]:
+    if files := [exposure.file for exposure in exposures if exposure.is_whole_file]:
+        yield "Keep private files out of Git, or encrypt them with git-crypt. To keep one out, list it in .gitignore:"
+        yield f"  echo {shlex.quote(f'/{files[0]}')} >> .gitignore && git rm --cached --ignore-unmatch {shlex.quote(files[0])}"
+    if any(exposure.is_position for exposure in exposures):
+        yield "Replace each photo by its copy in the built site, or run: exiftool -gps:all= -overwrite_original PHOTO"
+    if any(exposure.line for exposure in exposures):
+        yield "Remove the private values from those lines."
+    if any(exposure.can_be_accepted for exposure in exposures):
+        yield "To publish a name or a value of your pages instead: kubefolio review"

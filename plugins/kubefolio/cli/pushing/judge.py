@@ -1,0 +1,289 @@
+"""Find what's private in the commits that a remote lacks."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from functools import cache, cached_property
+from pathlib import Path, PurePosixPath
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+from kubefolio.authoring.page_files import PAGE_OR_COPY
+from kubefolio.cli.pushing.checkout import Checkout, SiteVersion
+from kubefolio.cli.pushing.commits import Commit, Repository
+from kubefolio.cli.pushing.contents import is_encrypted, name_private_file
+from kubefolio.cli.pushing.published import PublishedText, read_published
+from kubefolio.cli.pushing.search import LeakSearch
+from kubefolio.cli.terminal.output import ResultLine
+from kubefolio.config.mkdocs_yml import list_config_files
+from kubefolio.config.project import Project
+from kubefolio.privacy.findings import Leak
+from kubefolio.publish.seal import SEAL
+from kubefolio.support.terminal import is_owners_terminal
+
+_OURS = re.compile(r"\.schemas/\w+\.json|vendor/(?:kubefolio[^/]*\.(?:whl|tgz)|(?:chart|kubefolio)/.*)")
+"""What `init` copies from kubefolio into a site. It could have any word."""
+_KEEP_OUT = re.compile(r"(?:.*/)?\.kubefolio/(?!\.gitignore$).*")
+_ABOUT_FILES = (".gitattributes", ".gitignore", ".gitkeep")
+_MARK = re.compile(rb"(?:---|private *:.*)?")
+_PRIVATE_KEY = re.compile(rb"PRIVATE KEY(?: BLOCK)?-----.*?(?:-----END|\Z)", re.DOTALL)
+
+
+class Push(NamedTuple):
+    """What a remote is about to get."""
+
+    tips: Collection[str]
+    known: Collection[str]
+    """The commits that it has."""
+    replaced: Collection[str] = ()
+    """Those of them that its refs point to now. After a rebase, they aren't among the parents."""
+    labels: Sequence[tuple[str, str]] = ()
+    """What it gets besides commits, each with its text: the name of a ref, or the message of a tag."""
+
+
+class Exposure(NamedTuple):
+    """Something private that a push would publish."""
+
+    commit: str
+    """The first commit that has it; empty if it's in a label."""
+    file: str
+    """Its path in the repository; empty if it's in a message or a label."""
+    line: int
+    what: str
+    is_whole_file: bool = False
+    is_in_site: bool = False
+    """Whether it's in what the public build would publish, so that a build would stop too."""
+    can_be_accepted: bool = False
+    is_position: bool = False
+
+
+class _Version(NamedTuple):
+    """A file's content that the remote lacks."""
+
+    commit: str
+    path: str
+    blob: str
+
+
+class Verdict(NamedTuple):
+    """What a check has found."""
+
+    exposures: list[Exposure]
+    """The oldest commit's come first."""
+    gaps: list[ResultLine]
+    """What couldn't be looked for."""
+
+
+def judge_push(repository: Repository, project: Project, push: Push) -> Verdict:
+    """Return what's private in a push, as far as it concerns a site."""
+    with TemporaryDirectory(prefix="kubefolio-") as folder:
+        return _Judge(repository, project, push, Path(folder)).judge()
+
+
+class _Judge:
+    """Looks at each commit of a push."""
+
+    def __init__(self, repository: Repository, project: Project, push: Push, temporary: Path) -> None:
+        self._repository = repository
+        self._project = project
+        self._push = push
+        self._checkout = Checkout(repository, project, temporary)
+        self._search = LeakSearch(project, temporary / "scan")
+        self._folder = self._name(project.folder)
+        self._docs = self._name(project.docs)
+        self._commits = repository.list_commits(push.tips, push.known)
+        self._changed = {path for commit in self._commits for path in commit.changes if self._is_in_site(path)}
+        self._private_by_commit: dict[str, set[str]] = {}
+        """The changed paths that are private at each commit that changes the site."""
+        self._texts: list[tuple[_Version, PublishedText]] = []
+        self._may_be_private: list[_Version] = []
+
+    def judge(self) -> Verdict:
+        """Read the commits in turn. Whether a file is private or published is decided last, since later ones count."""
+        leaks: list[tuple[_Version, Leak]] = []
+        exposures: list[Exposure] = []
+        seen = {(path, blob) for files in self._remote_trees for path, blob in files.items()}
+        for commit in self._commits:
+            changes = [(path, blob) for path, blob in commit.changes.items() if path in self._changed]
+            if changes or self._folder == ".":
+                exposures += self._search_label(commit.id, "its message", commit.message)
+            if not changes:
+                continue
+            versions = [_Version(commit.id, path, blob) for path, blob in changes if blob and (path, blob) not in seen]
+            seen.update(changes)
+            leaks += self._read_commit(commit, versions, exposures)
+        if self._changed or self._folder == ".":
+            for label, text in self._push.labels:
+                exposures += self._search_label("", label, text)
+
+        exposures += self._find_private_files()
+        whole_files = {exposure.file for exposure in exposures}
+        self._texts = [(version, text) for version, text in self._texts if version.path not in whole_files]
+        version_of = {text: version for version, text in reversed(self._texts)}
+        leaks += ((version_of[text], leak) for text, leak in self._search.find_names(list(version_of)))
+        exposures += self._describe_new([(version, leak) for version, leak in leaks if version.path not in whole_files])
+
+        order = {commit.id: position for position, commit in enumerate(self._commits)}
+        exposures.sort(key=lambda exposure: (order.get(exposure.commit, len(order)), exposure.file, exposure.line))
+        first = {(each.file or each.commit, each.line, each.what): each for each in reversed(exposures)}
+        gaps = list(self._search.names.describe_gaps()) if self._search.names else []
+        return Verdict(list(reversed(first.values())), gaps)
+
+    def _name(self, path: Path) -> str:
+        """Return a path on disk as the repository has it."""
+        return Path(os.path.relpath(path.resolve(), self._repository.top)).as_posix()
+
+    def _is_in_site(self, path: str) -> bool:
+        return any(PurePosixPath(path).is_relative_to(folder) for folder in (self._folder, self._docs))
+
+    # --- one commit
+
+    def _read_commit(
+        self, commit: Commit, versions: Sequence[_Version], exposures: list[Exposure]
+    ) -> list[tuple[_Version, Leak]]:
+        """Return the secrets in a commit's new files, and add our own private files to `exposures`."""
+        site = self._checkout.switch(commit.id)
+        self._private_by_commit[commit.id] = site.select_private(self._changed)
+        leaks: list[tuple[_Version, Leak]] = []
+        by_file = {}
+        for version in versions:
+            file = posixpath.relpath(version.path, self._folder)
+            data = self._checkout.read(version.path)
+            if what := self._name_private_file(version.path, data):
+                if not self._is_on_remote(version):
+                    exposures.append(Exposure(commit.id, version.path, 0, what, is_whole_file=True))
+                continue
+            if _OURS.fullmatch(file) or self._is_in_scanned_site(version.path):
+                continue
+            path_in_docs = site.name_in_docs(version.path)
+            scanned_as = path_in_docs or file.removeprefix("../")
+            leaks += ((version, leak) for leak in self._search.find_secrets(scanned_as, data))
+            only_marks = posixpath.basename(file) in (site.files.meta_name, *_ABOUT_FILES)
+            if not (only_marks or is_encrypted(data)):
+                by_file[file] = version
+                if path_in_docs and data.strip():
+                    self._may_be_private.append(version)
+        if by_file:
+            published = read_published(site, by_file)
+            self._texts += ((by_file[text.file], text) for text in published if text.shown.strip())
+        return leaks
+
+    def _name_private_file(self, path: str, data: bytes) -> str:
+        """Return what a file is, if only the owner may have it wherever it lies; otherwise, empty."""
+        if not data.strip() or is_encrypted(data):
+            return ""
+        values = self._project.settings.private_values
+        if values and isinstance(values, str) and path == self._name(Path(values)):
+            return "the file with your private_values"
+        return "the private part of your history" if _KEEP_OUT.fullmatch(path) else name_private_file(data)
+
+    def _is_in_scanned_site(self, path: str) -> bool:
+        """Return whether a file belongs to a finished public site, as on the branch that `mkdocs gh-deploy` pushes."""
+        folders = [self._checkout.top / folder for folder in PurePosixPath(path).parents]
+        return any((folder / SEAL).is_file() and not list_config_files(folder) for folder in folders)
+
+    def _search_label(self, commit: str, label: str, text: str) -> Iterator[Exposure]:
+        for leak in self._search.find_secrets("message", text.encode(errors="replace")):
+            yield Exposure(commit, "", 0, f"{label} has {_describe(leak)}")
+
+    # --- private pages and their files
+
+    def _find_private_files(self) -> Iterator[Exposure]:
+        """Yield the files that are private in their commit, in a later one, or on disk.
+
+        A file passes if the same bytes are public in the end, like a picture that was committed before its page.
+        """
+        if not self._may_be_private:
+            return
+        ever, in_the_end = self._trace_privacy()
+        final = {(path, blob) for tip in self._push.tips for path, blob in self._repository.list_blobs(tip).items()}
+        for version in self._may_be_private:
+            if version.path not in ever[version.commit]:
+                continue
+            is_published = (version.path, version.blob) in final and version.path not in in_the_end[version.commit]
+            if not (is_published or self._adds_no_text(version) or self._is_on_remote(version)):
+                is_page = PAGE_OR_COPY.fullmatch(version.path)
+                what = "a private page" if is_page else "a file that only your private site has"
+                yield Exposure(version.commit, version.path, 0, what, is_whole_file=True)
+
+    def _trace_privacy(self) -> tuple[dict[str, set[str]], dict[str, set[str]]]:
+        """Return for each commit the paths that are private from then on at any time, and those that are in the end."""
+        # Only the disk has the private pages that Git ignores, and so knows whose pictures are theirs.
+        on_disk = SiteVersion(self._project, self._repository.top).select_private(self._changed)
+        before_disk = self._repository.list_ids(self._repository.resolve_commits(["HEAD"]), self._push.known)
+        private: dict[str, set[str]] = {}
+        for commit in self._commits:
+            inherited = private.get(commit.parents[0], set()) if commit.parents else set()
+            private[commit.id] = self._private_by_commit.get(commit.id, inherited)
+        ever = defaultdict[str, set[str]](set)
+        in_the_end = defaultdict[str, set[str]](set)
+        for commit in reversed(self._commits):
+            later = on_disk if commit.id in before_disk else set()
+            ever[commit.id] |= private[commit.id] | later
+            in_the_end[commit.id] |= later | (private[commit.id] if commit.id in self._push.tips else set())
+            for parent in commit.parents:
+                ever[parent] |= ever[commit.id]
+                in_the_end[parent] |= in_the_end[commit.id]
+        return ever, in_the_end
+
+    def _adds_no_text(self, version: _Version) -> bool:
+        """Return whether the remote has each line of a page, which is so if the owner has only marked it as private."""
+        lines = {line.strip() for line in self._repository.read("cat-file", "blob", version.blob).splitlines()}
+        lines.difference_update(line.strip() for text in self._remote_texts for line in text.splitlines())
+        return all(map(_MARK.fullmatch, lines))
+
+    # --- what the remote has
+
+    @cached_property
+    def _remote_trees(self) -> list[dict[str, str]]:
+        """The files of the remote's commits that this push builds on or replaces."""
+        parents = {parent for commit in self._commits for parent in commit.parents}
+        bases = parents.difference(commit.id for commit in self._commits).union(self._push.replaced)
+        return [self._repository.list_blobs(commit) for commit in bases if self._changed]
+
+    @cached_property
+    def _remote_texts(self) -> list[bytes]:
+        """The remote's versions of the files that this push changes, renames or deletes."""
+        blobs = {files[path] for files in self._remote_trees for path in self._changed if path in files}
+        return [self._repository.read("cat-file", "blob", blob) for blob in blobs]
+
+    def _is_on_remote(self, version: _Version) -> bool:
+        """Return whether the remote has these bytes, under any name and in any commit."""
+        is_recent = any(version.blob in files.values() for files in self._remote_trees)
+        return is_recent or self._repository.has_had(self._push.known, version.blob)
+
+    def _describe_new(self, leaks: Sequence[tuple[_Version, Leak]]) -> Iterator[Exposure]:
+        """Yield the leaks, without those whose value the remote has in a file that this push changes."""
+        if not leaks:
+            return
+        old_values = self._search.list_values(self._remote_texts)
+        old_keys = {key for text in self._remote_texts for key in _PRIVATE_KEY.findall(text)}
+        published = {version for version, _ in self._texts}
+        is_on_remote = cache(self._is_on_remote)
+        for version, leak in leaks:
+            is_old = bool(leak.value) and leak.value in old_values
+            if is_old and leak.finding.kind == "private-key":  # all keys begin alike
+                data = self._repository.read("cat-file", "blob", version.blob)
+                is_old = old_keys.issuperset(_PRIVATE_KEY.findall(data))
+            if not (is_old or is_on_remote(version)):
+                is_position = leak.finding.kind == "position"
+                is_in_site = version in published and not is_position  # a build removes that
+                yield Exposure(
+                    version.commit,
+                    version.path,
+                    leak.finding.place.line,
+                    _describe(leak),
+                    is_in_site=is_in_site,
+                    can_be_accepted=is_in_site and leak.finding.can_be_accepted,
+                    is_position=is_position,
+                )
+
+
+def _describe(leak: Leak) -> str:
+    """Return what a leak is. Only the owner's terminal gets a name itself, and nothing gets one of their secrets."""
+    shown = leak.reveal() if is_owners_terminal() and leak.finding.kind != "value" else leak
+    return shown.finding.what
