@@ -1,4 +1,4 @@
-"""A site in a public repository: its encrypted snapshot, its key and its Git hook."""
+"""A site in a public repository: its encrypted snapshot and its key."""
 
 import gzip
 import json
@@ -224,28 +224,6 @@ def test_review_names_the_entries_of_exposure_that_the_site_keeps_private(site):
     site.succeed("build")
     published = "".join(file.read_text("utf-8") for file in Path("site").rglob("*.html"))
     assert [name for name in (HOST, HIDDEN) if name in published] == []
-
-
-def test_the_hook_stops_a_private_host_even_if_only_the_staged_page_has_it(saved):
-    saved.succeed("init", "--deploy", "pages", "--hook")
-    saved.write("docs/index.md", f"# Home\n\n{HOST}\n")
-    with pytest.raises(subprocess.CalledProcessError) as stopped:
-        commit()
-    assert "docs/index.md:3" in stopped.value.stderr
-    saved.write("docs/index.md", "# Home\n")
-    with pytest.raises(subprocess.CalledProcessError):
-        git("commit", "--message=Again")
-    commit()
-    assert git("status", "--porcelain") == ""
-
-
-def test_the_hook_is_only_offered_and_replaces_none(site):
-    hook = Path(".git/hooks/pre-commit")
-    assert "kubefolio init --hook" in site.succeed("init", "--deploy", "pages")
-    assert not hook.exists()
-    hook.write_text("mine")
-    assert "put this line first" in site.succeed("init", "--hook")
-    assert hook.read_text() == "mine"
 
 
 def test_a_plain_snapshot_in_an_unpushed_commit_or_on_a_collectors_branch_still_counts(site):

@@ -90,5 +90,5 @@ def test_doctor_misses_nothing_on_the_first_computer(site, command):
     output = site.run(*command.split()).output
     assert "--old-key" not in output
     assert "--hook" not in output
-    Path(".git/hooks/pre-commit").write_text("# mine\n")
+    Path(".git/hooks/pre-push").write_text("# mine\n")
     assert "--hook" in site.run(*command.split()).output

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import chdir, contextmanager
+from contextlib import chdir
 from pathlib import Path
 
 import click
@@ -35,7 +35,7 @@ def hook_command(ctx: click.Context, folder: str, remote: str, url: str) -> None
 
 
 def check_for_hook() -> list[ResultLine]:
-    """Do what `check --skip-site` does. pre-commit runs that before commits or pushes, and 1.9.0's hook before commits."""
+    """Do what `check --skip-site` does. pre-commit runs it before commits or pushes, 1.9.0's hook before commits."""
     repository = _open_repository()
     if url := os.environ.get("PRE_COMMIT_REMOTE_URL"):
         # pre-commit has no TO_REF for a first push, and its FROM_REF is only a guess at what the remote has.
@@ -61,8 +61,9 @@ def _check_push(repository: Repository, folder: Path, remote: Remote, updates: S
     replaced = repository.resolve_commits(update.old for update in updates)
     push = Push(tips, remote.list_known(repository, updates), replaced, list(_list_labels(repository, updates)))
     try:
-        with _enter_site(folder), override(edition="public", sources=[]):
-            verdict = judge_push(repository, load_project(CONFIG), push)
+        # The branch on disk may lack the site.
+        with chdir(folder if folder.is_dir() else repository.top), override(edition="public", sources=[]):
+            verdict = judge_push(repository, load_project(Path(os.path.relpath(folder / CONFIG))), push)
     except KubefolioError as error:
         findings = [ResultLine.of(problem, "error") for problem in error.problems]
         return [*findings, _explain_unchecked(remote)]
@@ -70,19 +71,6 @@ def _check_push(repository: Repository, folder: Path, remote: Remote, updates: S
         ways_out = explain_push(verdict.exposures, repository.list_commits(push.tips, push.known), remote)
         return [*verdict.gaps, *list_exposures(verdict.exposures, names_commits=True), ways_out]
     return [*verdict.gaps, _explain_unchecked(remote)] if exit_code(verdict.gaps) else verdict.gaps
-
-
-@contextmanager
-def _enter_site(folder: Path) -> Iterator[None]:
-    """Work in the site's folder, which the branch on disk may lack."""
-    lacking = [each for each in (folder, *folder.parents) if not each.exists()]
-    folder.mkdir(parents=True, exist_ok=True)
-    try:
-        with chdir(folder):
-            yield
-    finally:
-        for each in lacking:
-            each.rmdir()
 
 
 def _list_labels(repository: Repository, updates: Sequence[Update]) -> Iterator[tuple[str, str]]:

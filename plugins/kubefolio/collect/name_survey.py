@@ -37,7 +37,7 @@ def survey_names(settings: PrivacyOptions, shown: tuple[FactSet, ...], report: R
 
 
 def survey_for_scan(settings: PrivacyOptions, shown: tuple[FactSet, ...]) -> Edition:
-    """Return an edition without facts, which knows what the scan looks for. It checks the key as `survey_names` does."""
+    """Return an edition without facts, which knows what the scan looks for. This checks the alias key too."""
     redactor = make_redactor(settings, shown, ignore)
     return Edition((), redactor.known_values, redactor.names, hidden_software=redactor.hidden_software)
 

@@ -70,8 +70,9 @@ def _spell_undo(exposures: Sequence[Exposure], commits: Sequence[Commit]) -> str
 
 def _list_corrections(exposures: Sequence[Exposure]) -> Iterator[str]:
     if files := [exposure.file for exposure in exposures if exposure.is_whole_file]:
-        yield "Keep private files out of Git, or encrypt them with git-crypt. To keep one out, list it in .gitignore:"
-        yield f"  echo {shlex.quote(f'/{files[0]}')} >> .gitignore && git rm --cached --ignore-unmatch {shlex.quote(files[0])}"
+        yield "Keep private files out of Git, or encrypt them with git-crypt. For example, at the top of the repository:"
+        file = shlex.quote(files[0])
+        yield f"  echo /{file} >> .gitignore && git rm --cached --ignore-unmatch {file}"
     if any(exposure.is_position for exposure in exposures):
         yield "Replace each photo by its copy in the built site, or run: exiftool -gps:all= -overwrite_original PHOTO"
     if any(exposure.line for exposure in exposures):

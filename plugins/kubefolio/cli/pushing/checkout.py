@@ -16,7 +16,7 @@ from kubefolio.cli.pushing.commits import Repository
 from kubefolio.config.mkdocs_yml import list_config_files
 from kubefolio.config.project import Project, describe_project
 from kubefolio.sources.gitops.files import git
-from kubefolio.support.errors import KubefolioError
+from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.files import write_whole
 
 _AS_STORED = b"* -text -eol -filter -ident -working-tree-encoding\n"
@@ -46,6 +46,8 @@ class Checkout:
         config_file = self.top / os.path.relpath(self._project.config_file.resolve(), self._repository.top)
         project = replace(self._project, config_file=config_file)
         if list_config_files(config_file.parent):
+            if not list_config_files(self._project.folder):
+                raise SettingsError("the site's options aren't on disk. Check out a branch that has the site")
             with suppress(KubefolioError):
                 project = describe_project(config_file, self._project.settings)
         return SiteVersion(project, self.top)

@@ -25,7 +25,7 @@ from kubefolio.privacy.findings import Leak
 from kubefolio.publish.seal import SEAL
 from kubefolio.support.terminal import is_owners_terminal
 
-_OURS = re.compile(r"\.schemas/\w+\.json|vendor/(?:kubefolio[^/]*\.(?:whl|tgz)|(?:chart|kubefolio)/.*)")
+_OURS = re.compile(r"\.schemas/\w+\.json|vendor/(?:kubefolio[^/]*\.(?:whl|tgz)|kubefolio/.*)")
 """What `init` copies from kubefolio into a site. It could have any word."""
 _KEEP_OUT = re.compile(r"(?:.*/)?\.kubefolio/(?!\.gitignore$).*")
 _ABOUT_FILES = (".gitattributes", ".gitignore", ".gitkeep")

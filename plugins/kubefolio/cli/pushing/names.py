@@ -10,7 +10,7 @@ from pathlib import Path
 
 from msgspec import structs
 
-from kubefolio.cli.deploy.writers.record import name_snapshot
+from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.cli.terminal.output import ResultLine, shorten, working
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.name_survey import survey_for_scan

@@ -70,10 +70,9 @@ class Remote(NamedTuple):
         known = repository.resolve_commits(update.old for update in updates)
         tips = repository.resolve_commits(update.new for update in updates)
         tracked = self._list_tracked(repository)
-        continues_refs = all(repository.resolve_commits([update.old]) for update in updates)
-        if continues_refs and repository.list_ids(tips, known) == repository.list_ids(
-            tips, {*known, *tracked.values()}
-        ):
+        continues_refs = known.issuperset(update.old for update in updates)
+        untracked = repository.list_ids(tips, known.union(tracked.values()))
+        if continues_refs and untracked == repository.list_ids(tips, known):  # the usual push needs no question
             return known
         if (present := self._ask_for_commits(repository)) is not None:
             return known | present

@@ -15,9 +15,9 @@ from kubefolio.authoring.own_texts import read_already_public
 from kubefolio.cli.pushing.contents import read_clear_part
 from kubefolio.cli.pushing.names import PrivateNames
 from kubefolio.cli.pushing.published import PublishedText
+from kubefolio.collect.reading.listed_values import find_private_values
 from kubefolio.collect.redactor import read_decisions
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN
-from kubefolio.config.private_values import read_private_values
 from kubefolio.config.project import Project
 from kubefolio.config.settings import choose_texts
 from kubefolio.privacy.aliases import has_key, is_key_empty, read_key
@@ -55,7 +55,7 @@ class LeakSearch:
 
     @cached_property
     def _secrets(self) -> tuple[KnownValue, ...]:
-        values = {value.strip().lower() for value in read_private_values(self._project.settings.private_values)}
+        values = {value.strip().lower() for value in find_private_values(self._project.settings)}
         return tuple(KnownValue("value", value, "private_values") for value in {*values, self._key} if value)
 
     @cached_property

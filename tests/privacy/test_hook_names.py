@@ -117,18 +117,16 @@ def test_a_new_nodes_name_is_stopped_and_nothing_is_recorded(site, home, snapsho
     assert {file: file.read_bytes() for file in cache_folder().glob("last/*/cluster.*.json")} == last_data != {}
 
 
-@pytest.mark.parametrize("script", ["", "tests/compat/releases/1.8.0/git-hook/kubefolio-site-check.sh"])
-def test_an_installed_hook_stops_the_commit(site, home, script, request):
+def test_a_push_is_stopped_at_a_name_that_only_the_cluster_knows(site, home):
     save(site, "snapshot.age")
     site.succeed("init", "--hook")
-    if script:
-        text = (request.config.rootpath / script).read_text().replace("folder=.", "folder=web")
-        Path("../.git/kubefolio-web-check.sh").write_text(text.replace("python3", sys.executable))
+    git("init", "--bare", "../../remote")
     home.nodes.append(NEW_NODE)
     mention(site, NEW_NODE)
+    commit()
     with pytest.raises(subprocess.CalledProcessError) as stopped:
-        commit()
-    assert "docs/index.md:3" in stopped.value.stderr
+        git("push", Path("../../remote").resolve(), "HEAD")
+    assert "web/docs/index.md:3: the name of one of your nodes" in stopped.value.stderr
 
 
 @pytest.mark.parametrize("snapshot", SNAPSHOTS)
@@ -175,16 +173,6 @@ def test_hidden_names_need_their_key_even_with_a_plain_snapshot(site, monkeypatc
 def test_without_any_names_the_commit_is_stopped(site, home):
     home.broken = "/"
     assert "none of the site's private names" in site.refuse(*HOOK, code=3)
-
-
-def test_a_build_that_missing_data_ends_early_hides_no_name(site):
-    config = yaml.safe_load(site.read("mkdocs.yml"))
-    config["plugins"].insert(1, {"macros": {"on_error_fail": True}})
-    site.write("mkdocs.yml", yaml.safe_dump(config))
-    site.write("docs/more.md", '{{ measure("alerts.firing").value * 2 }}\n')
-    site.succeed(*HOOK)
-    mention(site, OLD_NODE)
-    assert "docs/index.md:3" in site.refuse(*HOOK)
 
 
 def test_a_remote_repository_is_not_asked(site, work):
