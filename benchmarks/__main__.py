@@ -27,6 +27,7 @@ from benchmarks.history import measure_history
 from benchmarks.named_kinds import OBJECTS, measure_named_kind
 from benchmarks.namespaces import measure_namespaces
 from benchmarks.publishing import measure_publishing
+from benchmarks.pushing import PAGES, measure_pushing
 from benchmarks.second_build import measure_second_build
 from benchmarks.serving import measure_serving, measure_writing
 from benchmarks.table import Report
@@ -90,6 +91,10 @@ def _measure_first_minutes(report: Report, folder: Path, plan: Plan) -> None:
     measure_first_minutes(report, plan.against, sizes, folder, plan.rounds)
 
 
+def _measure_pushing(report: Report, folder: Path, plan: Plan) -> None:
+    measure_pushing(report, folder, PAGES // 10 if plan.is_quick else PAGES, max(plan.sizes), plan.rounds.long)
+
+
 def _measure_sites(report: Report, folder: Path, plan: Plan) -> None:
     built = {}
     for size in plan.sizes:
@@ -119,6 +124,7 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "building": _measure_sites,
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
+    "pushing": _measure_pushing,
     "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
     "second-build": lambda report, folder, plan: measure_second_build(report, folder, plan.rounds.long),
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.long),

@@ -20,7 +20,17 @@ from kubefolio.privacy.findings import write_entry
 from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.forking import forked
-from tests.privacy.test_encrypted_snapshot import HIDDEN, HOST, KEY, NODE, VARIABLE, list_choices, write_cluster
+from tests.privacy.releases import run_in_terminal
+from tests.privacy.test_encrypted_snapshot import (
+    ALIASED,
+    HIDDEN,
+    HOST,
+    KEY,
+    NODE,
+    VARIABLE,
+    list_choices,
+    write_cluster,
+)
 from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
 
@@ -164,7 +174,7 @@ def test_our_private_files_are_recognised_whatever_they_are_called(site):
     site.succeed("snapshot", "--private", "../facts.json")
     site.succeed("build", "--private")
     shutil.copy("site-private/index.html", "copy.html")
-    commit({"facts.json": Path("../facts.json").read_bytes(), "names.json": '{"host-abcdefgh.example": "nas"}'})
+    commit({"facts.json": Path("../facts.json").read_bytes(), "names.json": '{"host-bcdfghj.example": "nas"}'})
     git("add", "--force", "values.txt")
     commit()
     assert list_places(refuse()) == ["copy.html", "facts.json", "names.json", "values.txt"]
@@ -230,6 +240,13 @@ def test_names_only_count_in_published_text(site):
     assert places == [f"docs/{HIDDEN}.md", "docs/new.md:3", "docs/new.md:4", "docs/new.md:5", "mkdocs.yml:"]
 
 
+def test_a_draft_counts_once_a_later_commit_publishes_it(site):
+    config = site.read("mkdocs.yml")
+    commit({"mkdocs.yml": f"{config}draft_docs: /a.md\n", "docs/a.md": NODE})
+    commit({"mkdocs.yml": config})
+    assert list_places(refuse()) == ["docs/a.md:1"]
+
+
 def test_encrypted_files_pass(site):
     site.succeed("snapshot")
     disguised = base64.b64encode(f"{WORD} {LOGIN}".encode()).decode()  # as if by chance
@@ -261,6 +278,15 @@ def test_what_the_owner_accepted_for_the_gate_passes(site):
     push()
     commit({"docs/other.md": "# Other\n\n192.168.7.11\n"})
     assert list_places(refuse()) == ["docs/other.md:3"]
+
+
+def test_a_line_that_the_owner_accepted_in_a_review_passes(site):
+    site.write("docs/a.md", f"# A\n\nI  keep {ALIASED}.\n")
+    run_in_terminal(site, "review", {"only a word": "yes"})
+    commit()
+    push()
+    commit({"docs/b.md": f"# B\n\nI run {ALIASED}.\n"})
+    assert list_places(refuse()) == ["docs/b.md:3"]
 
 
 def test_no_claim_link_draft_or_plugin_stops_a_push(site):

@@ -70,7 +70,7 @@ def _spell_undo(exposures: Sequence[Exposure], commits: Sequence[Commit]) -> str
 
 def _list_corrections(exposures: Sequence[Exposure]) -> Iterator[str]:
     if files := [exposure.file for exposure in exposures if exposure.is_whole_file]:
-        yield "Keep private files out of Git, or encrypt them with git-crypt. For example, at the top of the repository:"
+        yield "Encrypt private files with git-crypt, or keep them out of Git. At the top of the repository:"
         file = shlex.quote(files[0])
         yield f"  echo /{file} >> .gitignore && git rm --cached --ignore-unmatch {file}"
     if any(exposure.is_position for exposure in exposures):

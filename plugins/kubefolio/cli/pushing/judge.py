@@ -100,6 +100,8 @@ class _Judge:
         self._private_by_commit: dict[str, set[str]] = {}
         """The changed paths that are private at each commit that changes the site."""
         self._texts: list[tuple[_Version, PublishedText]] = []
+        self._unpublished: dict[str, _Version] = {}
+        """The new files that no commit has published so far. A later one may, by an option or an include."""
         self._may_be_private: list[_Version] = []
 
     def judge(self) -> Verdict:
@@ -149,10 +151,10 @@ class _Judge:
         site = self._checkout.switch(commit.id)
         self._private_by_commit[commit.id] = site.select_private(self._changed)
         leaks: list[tuple[_Version, Leak]] = []
-        by_file = {}
         for version in versions:
             file = posixpath.relpath(version.path, self._folder)
             data = self._checkout.read(version.path)
+            self._unpublished.pop(file, None)
             if what := self._name_private_file(version.path, data):
                 if not self._is_on_remote(version):
                     exposures.append(Exposure(commit.id, version.path, 0, what, is_whole_file=True))
@@ -164,12 +166,13 @@ class _Judge:
             leaks += ((version, leak) for leak in self._search.find_secrets(scanned_as, data))
             only_marks = posixpath.basename(file) in (site.files.meta_name, *_ABOUT_FILES)
             if not (only_marks or is_encrypted(data)):
-                by_file[file] = version
+                self._unpublished[file] = version
                 if path_in_docs and data.strip():
                     self._may_be_private.append(version)
-        if by_file:
-            published = read_published(site, by_file)
-            self._texts += ((by_file[text.file], text) for text in published if text.shown.strip())
+        for text in list(read_published(site, self._unpublished)) if self._unpublished else ():
+            version = self._unpublished.pop(text.file, None)  # a snippet comes once for each page that includes it
+            if version and (text.path_words or text.shown.strip()):
+                self._texts.append((version, text))
         return leaks
 
     def _name_private_file(self, path: str, data: bytes) -> str:
@@ -187,7 +190,7 @@ class _Judge:
         return any((folder / SEAL).is_file() and not list_config_files(folder) for folder in folders)
 
     def _search_label(self, commit: str, label: str, text: str) -> Iterator[Exposure]:
-        for leak in self._search.find_secrets("message", text.encode(errors="replace")):
+        for leak in self._search.find_secrets("", text.encode(errors="replace")):
             yield Exposure(commit, "", 0, f"{label} has {_describe(leak)}")
 
     # --- private pages and their files

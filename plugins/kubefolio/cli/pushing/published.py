@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Collection, Iterator
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
 from kubefolio.authoring.menus import prune_menu
@@ -12,7 +13,6 @@ from kubefolio.authoring.own_texts import select_own_words
 from kubefolio.authoring.page_files import PAGE_SUFFIXES, is_hidden
 from kubefolio.authoring.written import LEDGER
 from kubefolio.cli.pushing.checkout import SiteVersion
-from kubefolio.cli.pushing.contents import read_clear_part
 from kubefolio.config.mkdocs_yml import list_config_files
 from kubefolio.support.page_text import blank_code
 
@@ -33,7 +33,9 @@ class PublishedText(NamedTuple):
     words: str
     """The owner's words, line by line. Entries in `public.yml` accept such lines."""
     shown: str
-    """What visitors get of its path and its words."""
+    """What visitors get of those words."""
+    address: str = ""
+    """Its path in docs/, if visitors see that."""
     application: str = ""
     """If it's the note for an application's page, the name of that application."""
 
@@ -42,20 +44,22 @@ def read_published(site: SiteVersion, files: Collection[str]) -> Iterator[Publis
     """Yield the published ones among some files, which are paths in the site's folder."""
     project = site.project
     configs = [file.name for file in list_config_files(project.folder)]
+    docs = f"{Path(os.path.relpath(project.docs, project.folder)).as_posix()}/"
     ledger = PurePosixPath(project.settings.claims or LEDGER).name
     for file, path_words, words in select_own_words(project, site.unpublished, site.files.paths, files.__contains__):
-        if is_hidden(file.removeprefix("../")) or not read_clear_part(words.encode(errors="replace") or b" "):
+        if is_hidden(file.removeprefix("../")):
             continue
+        address = file.removeprefix(docs) if file.startswith(docs) else ""
         if file in configs:
             yield PublishedText(file, "", words, "\n".join(_list_shown_options(site)))
         elif file == ledger:
             yield PublishedText(file, "", words, _CLAIM_FIELD.sub("", words))
         elif note := _NOTE.fullmatch(path_words):  # it has no address of its own
-            yield PublishedText(file, "", words, _blank_instructions(words), note["application"])
+            yield PublishedText(file, "", words, _blank_instructions(words), application=note["application"])
         elif file.endswith(PAGE_SUFFIXES):
-            yield PublishedText(file, path_words, words, f"{_blank_instructions(words)}\n{path_words}")
+            yield PublishedText(file, path_words, words, _blank_instructions(words), address)
         elif "/" in file or not file.endswith((".yml", ".yaml", ".toml")):  # other settings name what they're about
-            yield PublishedText(file, path_words, words, f"{words}\n{path_words}")
+            yield PublishedText(file, path_words, words, words, address)
 
 
 def _blank_instructions(page: str) -> str:

@@ -6,7 +6,7 @@ import re
 import shutil
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 
 from msgspec import structs
 
@@ -30,7 +30,9 @@ from kubefolio.rendering.portfolio.profile import parse_profile
 from kubefolio.support.problems import ignore
 
 _SECRETS = ("value", "private-key", "position", *CREDENTIALS)
-_NO_NAMES = (*_SECRETS, "script", "unreadable")
+_NOT_NAMES = (*_SECRETS, "script", "unreadable")
+_CODE = (".css", ".js", ".json", ".svg")
+"""A class or a key in these can be any word, such as `outline`."""
 
 
 class LeakSearch:
@@ -79,18 +81,17 @@ class LeakSearch:
             return
         self.names = self.names or PrivateNames(self._project)
         edition = self.names.edition
-        searched = edition.list_searched(read_already_public(self._project), [text.shown for text in texts])
+        prose = [f"{text.path_words}\n{text.shown}" for text in texts if not text.file.endswith(_CODE)]
+        searched = edition.list_searched(read_already_public(self._project), prose)
         self._searched = searched
         scanner = Scanner(self._folder, searched, self._exempt, edition.decisions)
         search = Search(searched, Publisher(edition.decisions))
         for text in texts:
             if not edition.names or (text.application and edition.names.is_hidden(text.application)):
                 continue
-            # Its name is only for the exemptions, which go by the path in docs/.
-            path = text.path_words or PurePosixPath(text.file).suffix or "page"
-            hits = self._scan(scanner, path, text.shown.encode(errors="replace"))
-            hits = [hit for hit in hits if hit.finding.kind not in _NO_NAMES]
-            leaks = trace(hits, OwnFiles([(text.file, f"{text.words}\n{text.path_words}")], search), ())
+            hits = self._scan(scanner, text.address, text.shown.encode(errors="replace"))
+            hits = [hit for hit in hits if hit.finding.kind not in _NOT_NAMES]
+            leaks = trace(hits, OwnFiles([(text.file, text.words)], search), ())
             values = {leak.value for leak in leaks}
             names = [known for known in searched if known.kind == "name" and known.value in values]
             mentions = find_mentions_in([(text.file, text.path_words, text.words)], names, edition.names)
@@ -101,9 +102,11 @@ class LeakSearch:
     def list_values(self, texts: Iterable[bytes]) -> set[str]:
         """Return all that may be private in some texts, as the `value` of a leak spells it."""
         scanner = Scanner(self._folder, (*self._secrets, *self._searched), (), self._decisions)
-        return {hit.value for text in texts for hit in self._scan(scanner, "earlier", text)}
+        return {hit.value for text in texts for hit in self._scan(scanner, "", text)}
 
     def _scan(self, scanner: Scanner, path: str, data: bytes) -> list[Hit]:
+        """Return what a scanner finds in a file and in its path, which is empty for a mere text."""
+        path = path or "_"
         file = self._folder / path
         file.parent.mkdir(parents=True)
         file.write_bytes(data)
