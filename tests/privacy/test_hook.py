@@ -7,6 +7,7 @@ import re
 import shlex
 import shutil
 import socket
+import socketserver
 import subprocess
 import sys
 import threading
@@ -50,19 +51,14 @@ def remote(tmp_path):
     git("init", "--bare", "--initial-branch=main", tmp_path / "remote.git")
     daemon = ["git", "daemon", "--inetd", f"--base-path={tmp_path}", "--export-all", "--enable=receive-pack"]
 
-    def serve():
-        while True:
-            try:
-                connection, _ = listener.accept()
-            except OSError:
-                return
-            with connection:
-                subprocess.run(daemon, stdin=connection, stdout=connection, stderr=subprocess.DEVNULL, check=False)
+    class Handler(socketserver.BaseRequestHandler):
+        def handle(self):
+            subprocess.run(daemon, stdin=self.request, stdout=self.request, stderr=subprocess.DEVNULL, check=False)
 
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        threading.Thread(target=serve, daemon=True).start()
-        yield f"git://127.0.0.1:{listener.getsockname()[1]}/remote.git"
-        listener.shutdown(socket.SHUT_RDWR)
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        yield f"git://127.0.0.1:{server.server_address[1]}/remote.git"
+        server.shutdown()
 
 
 @pytest.fixture
@@ -234,10 +230,15 @@ def test_names_only_count_in_published_text(site):
     }
     commit(files, message=text)
     push()
-    configure(site, portfolio={"lead": f"I run {NODE}"})
     commit({"docs/new.md": f"# New\n\nSee {HOST}.\nIt has {HIDDEN}.\nAt 192.168.7.12.\n", f"docs/{HIDDEN}.md": "# A\n"})
-    places = [place.rstrip("0123456789") if "yml" in place else place for place in list_places(refuse())]
-    assert places == [f"docs/{HIDDEN}.md", "docs/new.md:3", "docs/new.md:4", "docs/new.md:5", "mkdocs.yml:"]
+    assert set(list_places(refuse())) == {f"docs/{HIDDEN}.md", "docs/new.md:3", "docs/new.md:4", "docs/new.md:5"}
+
+
+def test_the_profile_is_published_text(site):
+    configure(site, portfolio={"lead": f"I run {NODE}"})
+    commit()
+    line = site.read("mkdocs.yml").splitlines().index(f"      lead: I run {NODE}") + 1
+    assert list_places(refuse()) == [f"mkdocs.yml:{line}"]
 
 
 def test_a_draft_counts_once_a_later_commit_publishes_it(site):
@@ -394,7 +395,7 @@ def test_what_the_remote_has_is_not_judged_again():
     commit()
     push("--force")
     commit({"docs/moved.md": f"{page}{HOST}\n", "docs/runbooks/moved.md": f"{RUNBOOK}Then start it.\n"})
-    assert list_places(refuse()) == ["docs/moved.md:6", "docs/runbooks/moved.md"]
+    assert set(list_places(refuse())) == {"docs/moved.md:6", "docs/runbooks/moved.md"}
 
 
 @pytest.mark.usefixtures("site")

@@ -131,9 +131,11 @@ class _Judge:
 
         order = {commit.id: position for position, commit in enumerate(self._commits)}
         exposures.sort(key=lambda exposure: (order.get(exposure.commit, len(order)), exposure.file, exposure.line))
-        first = {(each.file or each.commit, each.line, each.what): each for each in reversed(exposures)}
+        first: dict[tuple[str, int, str], Exposure] = {}
+        for exposure in exposures:
+            first.setdefault((exposure.file or exposure.commit, exposure.line, exposure.what), exposure)
         gaps = list(self._search.names.describe_gaps()) if self._search.names else []
-        return Verdict(list(reversed(first.values())), gaps)
+        return Verdict(list(first.values()), gaps)
 
     def _name(self, path: Path) -> str:
         """Return a path on disk as the repository has it."""
@@ -169,11 +171,17 @@ class _Judge:
                 self._unpublished[file] = version
                 if path_in_docs and data.strip():
                     self._may_be_private.append(version)
-        for text in list(read_published(site, self._unpublished)) if self._unpublished else ():
-            version = self._unpublished.pop(text.file, None)  # a snippet comes once for each page that includes it
-            if version and (text.path_words or text.shown.strip()):
-                self._texts.append((version, text))
+        if self._unpublished:
+            self._take_published(site)
         return leaks
+
+    def _take_published(self, site: SiteVersion) -> None:
+        """Keep the text of the new files that a commit's site publishes, for one search at the end."""
+        texts = {text.file: text for text in read_published(site, self._unpublished)}
+        for file, text in texts.items():
+            version = self._unpublished.pop(file)
+            if text.path_words or text.shown.strip():
+                self._texts.append((version, text))
 
     def _name_private_file(self, path: str, data: bytes) -> str:
         """Return what a file is, if only the owner may have it wherever it lies; otherwise, empty."""

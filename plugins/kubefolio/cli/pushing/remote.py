@@ -65,7 +65,8 @@ class Remote(NamedTuple):
     def list_known(self, repository: Repository, updates: Sequence[Update]) -> set[str]:
         """Return commits that the remote has, with all that leads to them.
 
-        Remote-tracking branches only count if the remote can't be asked: they outlive a change of its URL.
+        Remote-tracking branches outlive a change of its URL. So they only count if it can't be asked, and has confirmed
+        one of them.
         """
         known = repository.resolve_commits(update.old for update in updates)
         tips = repository.resolve_commits(update.new for update in updates)
@@ -76,9 +77,8 @@ class Remote(NamedTuple):
             return known
         if (present := self._ask_for_commits(repository)) is not None:
             return known | present
-        is_same_remote = run("git", "remote", "get-url", "--", self.name) == self.url
-        is_up_to_date = all(tracked.get(update.ref, update.old) == update.old for update in updates)
-        return known.union(tracked.values()) if is_same_remote and is_up_to_date else known
+        is_up_to_date = any(tracked.get(update.ref) == update.old for update in updates)
+        return known.union(tracked.values()) if is_up_to_date else known
 
     def _list_tracked(self, repository: Repository) -> dict[str, str]:
         """Return the commit that each of the remote's branches had when this clone last heard of it."""

@@ -16,7 +16,6 @@ from kubefolio.cli.pushing.contents import read_clear_part
 from kubefolio.cli.pushing.names import PrivateNames
 from kubefolio.cli.pushing.published import PublishedText
 from kubefolio.collect.reading.listed_values import find_private_values
-from kubefolio.collect.redactor import read_decisions
 from kubefolio.config.mkdocs_yml import GATE_PLUGIN
 from kubefolio.config.project import Project
 from kubefolio.config.settings import choose_texts
@@ -42,7 +41,7 @@ class LeakSearch:
         """Take the site on disk, and a temporary folder for the files that the scan reads."""
         self._project = project
         self._folder = folder
-        self._decisions = read_decisions(project.settings)
+        self._decisions = project.settings.decisions
         self._exempt = tuple(_list_exemptions(project))
         self._no_files = OwnFiles((), Search((), Publisher(self._decisions)))
         """A secret is found in the owner's own file, so there's nothing to trace it to."""
