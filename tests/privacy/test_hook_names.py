@@ -167,7 +167,7 @@ def test_hidden_names_need_their_key_even_with_a_plain_snapshot(site, monkeypatc
     save(site, "snapshot.json")
     monkeypatch.delenv(VARIABLE)
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / "second"))
-    assert "lacks the alias key" in site.refuse(*HOOK)
+    assert "lacks the alias key" in site.refuse(*HOOK, code=2)
 
 
 def test_without_any_names_the_commit_is_stopped(site, home):

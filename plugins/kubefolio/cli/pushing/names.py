@@ -21,6 +21,7 @@ from kubefolio.collect.reading.losses import lists_nothing
 from kubefolio.collect.reading.scan_names import add_scan_names
 from kubefolio.collect.reading.snapshots import Snapshot
 from kubefolio.collect.recording.history import skim_history
+from kubefolio.collect.site_key import refuse_foreign_key
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.config.project import Project
 from kubefolio.config.settings import Settings, SourcesSettings
@@ -29,6 +30,7 @@ from kubefolio.facts.problems import is_failure
 from kubefolio.sources.gitops.files.settings import is_git_url
 from kubefolio.sources.kubernetes.client import KubernetesSettings
 from kubefolio.sources.kubernetes.reach import find_obstacles, identify_cluster
+from kubefolio.support.errors import SettingsError
 
 _PATIENCE_S = 4.5
 """With the half second that late attempts get to end, a push waits for five seconds."""
@@ -44,16 +46,22 @@ class PrivateNames:
         """Read the site's snapshots, and the present names of the clusters that answer in time."""
         clusters = {name: project.of_cluster(name) for name in project.settings.clusters or ("",)}
         self._reader = _QuickReader(clusters)
-        if project.settings.is_example:  # its names are invented
-            self.edition: Edition = survey_for_scan(project.settings, (FactSet(example=True),))
-            return
-        by_cluster = [self._read_cluster(name, own) for name, own in clusters.items()]
+        settings = project.settings
+        if settings.is_example:  # its names are invented
+            by_cluster = [[Snapshot(FactSet(example=True))]]
+        else:
+            by_cluster = [snapshots for name, own in clusters.items() if (snapshots := self._read_cluster(name, own))]
         shown = tuple(snapshot.facts for snapshots in by_cluster for snapshot in snapshots)
-        edition = survey_for_scan(project.settings, shown)
-        self.edition = add_scan_names(edition, project.settings, by_cluster, list_last_data(project))
+        try:
+            edition = survey_for_scan(settings, shown)
+        except SettingsError:
+            refuse_foreign_key(settings, "your private names can't be looked for")  # which names the cause better
+            raise
+        self.edition: Edition = add_scan_names(edition, settings, by_cluster, list_last_data(project))
+        self._knows_names = bool(self.edition.remembered_ids) or any(facts.edition == "private" for facts in shown)
 
     def _read_cluster(self, name: str, project: Project) -> list[Snapshot]:
-        """Return the facts of a cluster that are quick to get, and then its snapshot. There's at least one of them."""
+        """Return the facts of a cluster that are quick to get, and then its snapshot. Either may be missing."""
         own = project.settings
         file = _find_snapshot(own)
         saved = [open_newest(Path(file), own.aliases)] if file else []
@@ -64,12 +72,12 @@ class PrivateNames:
             in_git = _read(project, SourcesSettings(gitops=gitops))
             facts = _take_fields(facts, in_git, fields_of("gitops")) if facts else in_git
         if not facts:
-            return saved or [Snapshot(FactSet())]
+            return saved
         return [Snapshot(add_statements(facts, own, may_be_old=True, is_unattended=True)), *saved]
 
     def describe_gaps(self) -> Iterator[ResultLine]:
         """Yield what couldn't be read. That only stops a push if no name is known."""
-        has_no_names = self.edition.names_known == "none"
+        has_no_names = not self._knows_names
         for name, failure in self._reader.failures.items():
             text = failure if has_no_names else f"{failure}, so names that are newer than {_EARLIER} weren't looked for"
             yield ResultLine("warning", f"{name}: {text}" if name else text, "Names")
