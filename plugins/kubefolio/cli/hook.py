@@ -12,8 +12,8 @@ import click
 
 from kubefolio.cli.deploy.hook import is_hook_installed
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.pushing.advice import explain_commit, explain_push, list_exposures
-from kubefolio.cli.pushing.commits import Repository
+from kubefolio.cli.pushing.advice import explain_commit, explain_push, list_blockers
+from kubefolio.cli.pushing.commits import Clone
 from kubefolio.cli.pushing.judge import Push, judge_push
 from kubefolio.cli.pushing.remote import Remote, Update, list_remotes, parse_updates
 from kubefolio.cli.terminal.output import ResultLine, exit_code, show
@@ -46,14 +46,14 @@ def check_for_hook() -> list[ResultLine]:
     return _check_commit(repository)
 
 
-def _open_repository() -> Repository:
+def _open_repository() -> Clone:
     """Return the repository around this folder, or raise GitopsError."""
     for name in ("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE"):  # Git's values only hold at the top of the work tree
         os.environ.pop(name, None)
-    return Repository(Path(Repository(Path.cwd()).ask("rev-parse", "--show-toplevel")).resolve())
+    return Clone(Path(Clone(Path.cwd()).ask("rev-parse", "--show-toplevel")).resolve())
 
 
-def _check_push(repository: Repository, folder: Path, remote: Remote, updates: Sequence[Update]) -> list[ResultLine]:
+def _check_push(repository: Clone, folder: Path, remote: Remote, updates: Sequence[Update]) -> list[ResultLine]:
     """Return what stops a push, with the ways out, and what couldn't be looked for."""
     if not updates or remote.is_private():
         return []
@@ -63,17 +63,17 @@ def _check_push(repository: Repository, folder: Path, remote: Remote, updates: S
     try:
         # The branch on disk may lack the site.
         with chdir(folder if folder.is_dir() else repository.top), override(edition="public", sources=[]):
-            verdict = judge_push(repository, load_project(Path(os.path.relpath(folder / CONFIG))), push)
+            report = judge_push(repository, load_project(Path(os.path.relpath(folder / CONFIG))), push)
     except KubefolioError as error:
         findings = [ResultLine.of(problem, "error") for problem in error.problems]
         return [*findings, _explain_unchecked(remote)]
-    if verdict.exposures:
-        ways_out = explain_push(verdict.exposures, repository.list_commits(push.tips, push.known), remote)
-        return [*verdict.gaps, *list_exposures(verdict.exposures, names_commits=True), ways_out]
-    return [*verdict.gaps, _explain_unchecked(remote)] if exit_code(verdict.gaps) else verdict.gaps
+    if report.blockers:
+        ways_out = explain_push(report.blockers, repository.list_commits(push.tips, push.known), remote)
+        return [*report.gaps, *list_blockers(report.blockers, names_commits=True), ways_out]
+    return [*report.gaps, _explain_unchecked(remote)] if exit_code(report.gaps) else report.gaps
 
 
-def _list_labels(repository: Repository, updates: Sequence[Update]) -> Iterator[tuple[str, str]]:
+def _list_labels(repository: Clone, updates: Sequence[Update]) -> Iterator[tuple[str, str]]:
     """Yield the names of new refs and the messages of tags, each after what to call it."""
     for update in updates:
         if not update.old:
@@ -92,17 +92,17 @@ def _explain_unchecked(remote: Remote) -> ResultLine:
     return ResultLine("unverified", "\n".join(lines))
 
 
-def _check_commit(repository: Repository) -> list[ResultLine]:
+def _check_commit(repository: Clone) -> list[ResultLine]:
     """Return what stops the next commit: what a build would stop at, and more if nothing checks the push."""
     parents = repository.resolve_commits(["HEAD", "MERGE_HEAD"])
     draft = repository.draft_commit(parents, os.path.relpath(Path.cwd(), repository.top))
     with override(edition="public", sources=[]):
-        verdict = judge_push(repository, load_project(CONFIG), Push({draft}, parents))
-    exposures = [exposure for exposure in verdict.exposures if exposure.is_in_site]
+        report = judge_push(repository, load_project(CONFIG), Push({draft}, parents))
+    blockers = [blocker for blocker in report.blockers if blocker.is_in_site]
     remotes = []
-    if exposures != verdict.exposures and not is_hook_installed():
+    if blockers != report.blockers and not is_hook_installed():
         remotes = [remote for remote in list_remotes() if not remote.is_private()]
-        exposures = verdict.exposures if remotes else exposures
-    if not exposures:
-        return verdict.gaps
-    return [*verdict.gaps, *list_exposures(exposures, names_commits=False), explain_commit(exposures, remotes)]
+        blockers = report.blockers if remotes else blockers
+    if not blockers:
+        return report.gaps
+    return [*report.gaps, *list_blockers(blockers, names_commits=False), explain_commit(blockers, remotes)]

@@ -5,8 +5,8 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Sequence
 
-from kubefolio.cli.pushing.commits import Commit
-from kubefolio.cli.pushing.judge import Exposure
+from kubefolio.cli.pushing.commits import PushedCommit
+from kubefolio.cli.pushing.judge import Blocker
 from kubefolio.cli.pushing.remote import Remote
 from kubefolio.cli.terminal.output import ResultLine, count
 
@@ -14,26 +14,26 @@ _SHOWN = 20
 _SHORT_ID = 9
 
 
-def list_exposures(exposures: Sequence[Exposure], *, names_commits: bool) -> Iterator[ResultLine]:
-    """Yield an error for each of the first exposures, and one that counts the rest."""
-    for exposure in exposures[:_SHOWN]:
-        text = exposure.what
-        if names_commits and exposure.commit:
-            commit = f"commit {exposure.commit[:_SHORT_ID]}"
-            text = f"{text}, in {commit}" if exposure.file else f"{commit}: {text}"
-        yield ResultLine("error", text, file=exposure.file, line=exposure.line)
-    if len(exposures) > _SHOWN:
-        yield ResultLine("error", f"and {count(len(exposures) - _SHOWN, 'more finding')}")
+def list_blockers(blockers: Sequence[Blocker], *, names_commits: bool) -> Iterator[ResultLine]:
+    """Yield an error for each of the first blockers, and one that counts the rest."""
+    for blocker in blockers[:_SHOWN]:
+        text = blocker.what
+        if names_commits and blocker.commit:
+            commit = f"commit {blocker.commit[:_SHORT_ID]}"
+            text = f"{text}, in {commit}" if blocker.file else f"{commit}: {text}"
+        yield ResultLine("error", text, file=blocker.file, line=blocker.line)
+    if len(blockers) > _SHOWN:
+        yield ResultLine("error", f"and {count(len(blockers) - _SHOWN, 'more finding')}")
 
 
-def explain_push(exposures: Sequence[Exposure], commits: Sequence[Commit], remote: Remote) -> ResultLine:
+def explain_push(blockers: Sequence[Blocker], commits: Sequence[PushedCommit], remote: Remote) -> ResultLine:
     """Return the ways out of a stopped push. `commits` are those that the remote lacks, the oldest first."""
     lines = ["Nothing was pushed, since anyone may be able to read that remote."]
-    if any(exposure.commit for exposure in exposures):
+    if any(blocker.commit for blocker in blockers):
         lines.append("A later commit that removes these doesn't help: a push sends every commit.")
         lines.append("With that branch checked out, undo the unpushed commits. Your files stay as they are:")
-        lines.append(f"  {_spell_undo(exposures, commits)}")
-        lines += _list_corrections(exposures)
+        lines.append(f"  {_spell_undo(blockers, commits)}")
+        lines += _list_corrections(blockers)
         lines.append("Then commit and push again. A tag on those commits has to be made again too.")
     else:
         lines.append("Rename the branch, or make the tag again.")
@@ -42,9 +42,9 @@ def explain_push(exposures: Sequence[Exposure], commits: Sequence[Commit], remot
     return ResultLine("error", "\n".join(lines))
 
 
-def explain_commit(exposures: Sequence[Exposure], remotes: Sequence[Remote]) -> ResultLine:
+def explain_commit(blockers: Sequence[Blocker], remotes: Sequence[Remote]) -> ResultLine:
     """Return the ways out of a stopped commit. `remotes` are those that anyone may be able to read."""
-    lines = ["This commit has something private.", *_list_corrections(exposures)]
+    lines = ["This commit has something private.", *_list_corrections(blockers)]
     if remotes:
         lines.append("If only people you trust can read your remote, say so once:")
         lines += (f"  {remote.declaration}" for remote in remotes)
@@ -52,11 +52,10 @@ def explain_commit(exposures: Sequence[Exposure], remotes: Sequence[Remote]) -> 
     return ResultLine("error", "\n".join(lines))
 
 
-def _spell_undo(exposures: Sequence[Exposure], commits: Sequence[Commit]) -> str:
-    """Return the command that takes a branch back to before its first exposure, and leaves the files on disk."""
-    exposing = {exposure.commit for exposure in exposures}
+def _spell_undo(blockers: Sequence[Blocker], commits: Sequence[PushedCommit]) -> str:
+    """Return the command that takes a branch back to before its first blocker, and leaves the files on disk."""
     by_id = {commit.id: commit for commit in commits}
-    holding = set(exposing)  # with all that follows from them, such as a merge
+    holding = {blocker.commit for blocker in blockers}  # and then all that follows from them, such as a merge
     for each in commits:
         if holding.intersection(each.parents):
             holding.add(each.id)
@@ -68,14 +67,14 @@ def _spell_undo(exposures: Sequence[Exposure], commits: Sequence[Commit]) -> str
     return "git update-ref -d HEAD && git reset"
 
 
-def _list_corrections(exposures: Sequence[Exposure]) -> Iterator[str]:
-    if files := [exposure.file for exposure in exposures if exposure.is_whole_file]:
+def _list_corrections(blockers: Sequence[Blocker]) -> Iterator[str]:
+    if files := [blocker.file for blocker in blockers if blocker.is_whole_file]:
         yield "Encrypt private files with git-crypt, or keep them out of Git. At the top of the repository:"
         file = shlex.quote(files[0])
         yield f"  echo /{file} >> .gitignore && git rm --cached --ignore-unmatch {file}"
-    if any(exposure.is_position for exposure in exposures):
+    if any(blocker.is_position for blocker in blockers):
         yield "Replace each photo by its copy in the built site, or run: exiftool -gps:all= -overwrite_original PHOTO"
-    if any(exposure.line for exposure in exposures):
+    if any(blocker.line for blocker in blockers):
         yield "Remove the private values from those lines."
-    if any(exposure.can_be_accepted for exposure in exposures):
+    if any(blocker.can_be_accepted for blocker in blockers):
         yield "To publish a name or a value of your pages instead: kubefolio review"

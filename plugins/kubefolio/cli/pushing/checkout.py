@@ -12,7 +12,7 @@ from pathlib import Path, PurePosixPath
 
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.written import list_unpublished
-from kubefolio.cli.pushing.commits import Repository
+from kubefolio.cli.pushing.commits import Clone
 from kubefolio.config.mkdocs_yml import list_config_files
 from kubefolio.config.project import Project, describe_project
 from kubefolio.sources.gitops.files import git
@@ -27,7 +27,7 @@ _LFS_POINTER = re.compile(rb"version https://git-lfs\S+\noid sha256:(\w{64})\n")
 class Checkout:
     """The files of one commit at a time. Git only writes those that differ from the last one's."""
 
-    def __init__(self, repository: Repository, project: Project, folder: Path) -> None:
+    def __init__(self, repository: Clone, project: Project, folder: Path) -> None:
         """Take the owner's clone, their site on disk, and an empty folder."""
         self._repository = repository
         self._project = project

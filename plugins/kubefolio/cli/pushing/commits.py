@@ -24,7 +24,7 @@ _WITHOUT_BLOB = ("000000", "160000")
 
 
 @frozen
-class Commit:
+class PushedCommit:
     """A commit that the remote lacks."""
 
     id: str
@@ -34,7 +34,7 @@ class Commit:
     """The new blob ID of each path that differs from the first parent's. It's empty if the file is gone."""
 
 
-class Repository:
+class Clone:
     """The owner's clone. Git runs with their configuration, as in the push itself."""
 
     def __init__(self, top: Path) -> None:
@@ -69,14 +69,14 @@ class Repository:
         """Return the IDs of the commits that lead to the `tips`, and to none of the `known` ones."""
         return set(self.ask("rev-list", "--stdin", given=_spell_range(tips, known)).split()) if tips else set()
 
-    def list_commits(self, tips: Collection[str], known: Collection[str]) -> list[Commit]:
+    def list_commits(self, tips: Collection[str], known: Collection[str]) -> list[PushedCommit]:
         """Return those commits, each after its parents."""
         log = self.ask(*_LOG, *_RAW, "--format=%H %P%n%B", given=_spell_range(tips, known)) if tips else ""
-        commits: list[Commit] = []
+        commits: list[PushedCommit] = []
         for entry in _ENTRY.finditer(log):
             if entry["ids"]:
                 commit, *parents = entry["ids"].split()
-                commits.append(Commit(commit, tuple(parents), entry["message"], {}))
+                commits.append(PushedCommit(commit, tuple(parents), entry["message"], {}))
             else:
                 commits[-1].changes[entry["path"]] = "" if entry["mode"] in _WITHOUT_BLOB else entry["blob"]
         return commits

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from kubefolio.authoring.page_files import PAGE_OR_COPY
 from kubefolio.cli.pushing.checkout import Checkout, SiteVersion
-from kubefolio.cli.pushing.commits import Commit, Repository
+from kubefolio.cli.pushing.commits import Clone, PushedCommit
 from kubefolio.cli.pushing.contents import is_encrypted, name_private_file
 from kubefolio.cli.pushing.published import PublishedText, read_published
 from kubefolio.cli.pushing.search import LeakSearch
@@ -45,7 +45,7 @@ class Push(NamedTuple):
     """What it gets besides commits, each with its text: the name of a ref, or the message of a tag."""
 
 
-class Exposure(NamedTuple):
+class Blocker(NamedTuple):
     """Something private that a push would publish."""
 
     commit: str
@@ -69,16 +69,16 @@ class _Version(NamedTuple):
     blob: str
 
 
-class Verdict(NamedTuple):
+class PushReport(NamedTuple):
     """What a check has found."""
 
-    exposures: list[Exposure]
+    blockers: list[Blocker]
     """The oldest commit's come first."""
     gaps: list[ResultLine]
     """What couldn't be looked for."""
 
 
-def judge_push(repository: Repository, project: Project, push: Push) -> Verdict:
+def judge_push(repository: Clone, project: Project, push: Push) -> PushReport:
     """Return what's private in a push, as far as it concerns a site."""
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         return _Judge(repository, project, push, Path(folder)).judge()
@@ -87,7 +87,7 @@ def judge_push(repository: Repository, project: Project, push: Push) -> Verdict:
 class _Judge:
     """Looks at each commit of a push."""
 
-    def __init__(self, repository: Repository, project: Project, push: Push, temporary: Path) -> None:
+    def __init__(self, repository: Clone, project: Project, push: Push, temporary: Path) -> None:
         self._repository = repository
         self._project = project
         self._push = push
@@ -104,38 +104,38 @@ class _Judge:
         """The new files that no commit has published so far. A later one may, by an option or an include."""
         self._may_be_private: list[_Version] = []
 
-    def judge(self) -> Verdict:
+    def judge(self) -> PushReport:
         """Read the commits in turn. Whether a file is private or published is decided last, since later ones count."""
         leaks: list[tuple[_Version, Leak]] = []
-        exposures: list[Exposure] = []
+        blockers: list[Blocker] = []
         seen = {(path, blob) for files in self._remote_trees for path, blob in files.items()}
         for commit in self._commits:
             changes = [(path, blob) for path, blob in commit.changes.items() if path in self._changed]
             if changes or self._folder == ".":
-                exposures += self._search_label(commit.id, "its message", commit.message)
+                blockers += self._search_label(commit.id, "its message", commit.message)
             if not changes:
                 continue
             versions = [_Version(commit.id, path, blob) for path, blob in changes if blob and (path, blob) not in seen]
             seen.update(changes)
-            leaks += self._read_commit(commit, versions, exposures)
+            leaks += self._read_commit(commit, versions, blockers)
         if self._changed or self._folder == ".":
             for label, text in self._push.labels:
-                exposures += self._search_label("", label, text)
+                blockers += self._search_label("", label, text)
 
-        exposures += self._find_private_files()
-        whole_files = {exposure.file for exposure in exposures}
+        blockers += self._find_private_files()
+        whole_files = {blocker.file for blocker in blockers}
         self._texts = [(version, text) for version, text in self._texts if version.path not in whole_files]
         version_of = {text: version for version, text in reversed(self._texts)}
         leaks += ((version_of[text], leak) for text, leak in self._search.find_names(list(version_of)))
-        exposures += self._describe_new([(version, leak) for version, leak in leaks if version.path not in whole_files])
+        blockers += self._describe_new([(version, leak) for version, leak in leaks if version.path not in whole_files])
 
         order = {commit.id: position for position, commit in enumerate(self._commits)}
-        exposures.sort(key=lambda exposure: (order.get(exposure.commit, len(order)), exposure.file, exposure.line))
-        first: dict[tuple[str, int, str], Exposure] = {}
-        for exposure in exposures:
-            first.setdefault((exposure.file or exposure.commit, exposure.line, exposure.what), exposure)
+        blockers.sort(key=lambda blocker: (order.get(blocker.commit, len(order)), blocker.file, blocker.line))
+        first: dict[tuple[str, int, str], Blocker] = {}
+        for blocker in blockers:
+            first.setdefault((blocker.file or blocker.commit, blocker.line, blocker.what), blocker)
         gaps = list(self._search.names.describe_gaps()) if self._search.names else []
-        return Verdict(list(first.values()), gaps)
+        return PushReport(list(first.values()), gaps)
 
     def _name(self, path: Path) -> str:
         """Return a path on disk as the repository has it."""
@@ -147,9 +147,9 @@ class _Judge:
     # --- one commit
 
     def _read_commit(
-        self, commit: Commit, versions: Sequence[_Version], exposures: list[Exposure]
+        self, commit: PushedCommit, versions: Sequence[_Version], blockers: list[Blocker]
     ) -> list[tuple[_Version, Leak]]:
-        """Return the secrets in a commit's new files, and add our own private files to `exposures`."""
+        """Return the secrets in a commit's new files, and add our own private files to `blockers`."""
         site = self._checkout.switch(commit.id)
         self._private_by_commit[commit.id] = site.select_private(self._changed)
         leaks: list[tuple[_Version, Leak]] = []
@@ -159,7 +159,7 @@ class _Judge:
             self._unpublished.pop(file, None)
             if what := self._name_private_file(version.path, data):
                 if not self._is_on_remote(version):
-                    exposures.append(Exposure(commit.id, version.path, 0, what, is_whole_file=True))
+                    blockers.append(Blocker(commit.id, version.path, 0, what, is_whole_file=True))
                 continue
             if _OURS.fullmatch(file) or self._is_in_scanned_site(version.path):
                 continue
@@ -197,13 +197,13 @@ class _Judge:
         folders = [self._checkout.top / folder for folder in PurePosixPath(path).parents]
         return any((folder / SEAL).is_file() and not list_config_files(folder) for folder in folders)
 
-    def _search_label(self, commit: str, label: str, text: str) -> Iterator[Exposure]:
+    def _search_label(self, commit: str, label: str, text: str) -> Iterator[Blocker]:
         for leak in self._search.find_secrets("", text.encode(errors="replace")):
-            yield Exposure(commit, "", 0, f"{label} has {_describe(leak)}")
+            yield Blocker(commit, "", 0, f"{label} has {_describe(leak)}")
 
     # --- private pages and their files
 
-    def _find_private_files(self) -> Iterator[Exposure]:
+    def _find_private_files(self) -> Iterator[Blocker]:
         """Yield the files that are private in their commit, in a later one, or on disk.
 
         A file passes if the same bytes are public in the end, like a picture that was committed before its page.
@@ -219,7 +219,7 @@ class _Judge:
             if not (is_published or self._adds_no_text(version) or self._is_on_remote(version)):
                 is_page = PAGE_OR_COPY.fullmatch(version.path)
                 what = "a private page" if is_page else "a file that only your private site has"
-                yield Exposure(version.commit, version.path, 0, what, is_whole_file=True)
+                yield Blocker(version.commit, version.path, 0, what, is_whole_file=True)
 
     def _trace_privacy(self) -> tuple[dict[str, set[str]], dict[str, set[str]]]:
         """Return for each commit the paths that are private from then on at any time, and those that are in the end."""
@@ -267,7 +267,7 @@ class _Judge:
         is_recent = any(version.blob in files.values() for files in self._remote_trees)
         return is_recent or self._repository.has_had(self._push.known, version.blob)
 
-    def _describe_new(self, leaks: Sequence[tuple[_Version, Leak]]) -> Iterator[Exposure]:
+    def _describe_new(self, leaks: Sequence[tuple[_Version, Leak]]) -> Iterator[Blocker]:
         """Yield the leaks, without those whose value the remote has in a file that this push changes."""
         if not leaks:
             return
@@ -283,7 +283,7 @@ class _Judge:
             if not (is_old or is_on_remote(version)):
                 is_position = leak.finding.kind == "position"
                 is_in_site = version in published and not is_position  # a build removes that
-                yield Exposure(
+                yield Blocker(
                     version.commit,
                     version.path,
                     leak.finding.place.line,

@@ -9,7 +9,7 @@ import subprocess
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from kubefolio.cli.pushing.commits import Repository
+from kubefolio.cli.pushing.commits import Clone
 from kubefolio.facts.urls import strip_credentials
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.processes import kill_tree
@@ -62,7 +62,7 @@ class Remote(NamedTuple):
         fetch_url = strip_credentials(run("git", "remote", "get-url", "--", self.name)) or url
         return git.asks_for_login(url) and (fetch_url == url or not git.is_public(fetch_url))
 
-    def list_known(self, repository: Repository, updates: Sequence[Update]) -> set[str]:
+    def list_known(self, repository: Clone, updates: Sequence[Update]) -> set[str]:
         """Return commits that the remote has, with all that leads to them.
 
         Remote-tracking branches outlive a change of its URL. So they only count if it can't be asked, and has confirmed
@@ -80,14 +80,14 @@ class Remote(NamedTuple):
         is_up_to_date = any(tracked.get(update.ref) == update.old for update in updates)
         return known.union(tracked.values()) if is_up_to_date else known
 
-    def _list_tracked(self, repository: Repository) -> dict[str, str]:
+    def _list_tracked(self, repository: Clone) -> dict[str, str]:
         """Return the commit that each of the remote's branches had when this clone last heard of it."""
         prefix = f"refs/remotes/{self.name}/"
         listing = repository.ask("for-each-ref", "--format=%(refname) %(objectname)", prefix)
         pairs = map(str.split, listing.splitlines())
         return {f"refs/heads/{ref.removeprefix(prefix)}": commit for ref, commit in pairs}
 
-    def _ask_for_commits(self, repository: Repository) -> set[str] | None:
+    def _ask_for_commits(self, repository: Clone) -> set[str] | None:
         """Return the commits of the remote's branches and tags; None if it doesn't answer. This moves no ref."""
         listing = _ask_remote(["ls-remote", "--heads", "--tags", "--", self.url])
         if listing is None:
