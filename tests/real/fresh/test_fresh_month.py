@@ -86,7 +86,7 @@ class _Month:
         return self.laptop.attempt("kubefolio doctor --deploy").stdout
 
     def push(self, options=""):
-        self.laptop.run(f"git add . && git commit {options} --message 'Update my site' && git push")
+        self.laptop.run(f"git add . && git commit --message 'Update my site' && git push {options}")
 
     def publish(self):
         done = self.runner.attempt()
@@ -107,10 +107,10 @@ class _Month:
     def add_node(self):
         self.world.cluster.create_many([node(NEW_NODE)])
         (self.site / "docs/rack.md").write_text(f"# The rack\n\nToday I joined {NEW_NODE}.\n")
-        refused = self.laptop.attempt("git add . && git commit --message 'A new node'")
+        refused = self.laptop.attempt("git add . && git commit --message 'A new node' && git push")
         assert refused.returncode
         assert "docs/rack.md:3" in refused.stdout
-        self.push("--no-verify")
+        self.laptop.run("git push --no-verify")
         self.collector.run()
         stopped = self.runner.attempt()
         assert stopped.returncode
@@ -155,7 +155,7 @@ class _Month:
         self.collector.run()
         config = self.site / "mkdocs.yml"
         config.write_text(config.read_text() + "markdown_extensions: [page_stamp]\n")
-        self.push("--no-verify")  # the laptop hasn't installed it
+        self.push()  # though the laptop hasn't installed it
         self.publish()
         assert "Stamped by release 1.0" in self.get("rack/")
 
