@@ -103,7 +103,7 @@ def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, 
     site = create_site(computer, "--deploy", "pages", "--address", HOST)
     prepare(computer, site, "snapshot", "--from", "../home.json")
     (site / file).write_text(text)
-    computer.push(site)
+    computer.push(site, "--no-verify")  # the hook can't check a site whose snapshot is damaged
     said, steps = examine(computer, site)
     assert steps == ["kubefolio build --from snapshot.age"]
     assert "Looked up" not in said

@@ -57,13 +57,13 @@ class Computer:
         assert done.returncode == 0 or "doctor" in command, done.stdout + done.stderr
         return done.stdout + done.stderr
 
-    def push(self, site: Path) -> None:
+    def push(self, site: Path, *options: str) -> None:
         """Commit everything, and push it to a new repository beside the site."""
         self.run(site, "git", "init", "--bare", "../origin.git")
         self.run(site, "git", "remote", "add", "origin", site.parent / "origin.git")
         self.run(site, "git", "add", ".")
         self.run(site, "git", "commit", "--message=Add my site")
-        self.run(site, "git", "push", "--set-upstream", "origin", "HEAD")
+        self.run(site, "git", "push", *options, "--set-upstream", "origin", "HEAD")
 
 
 def install(environment: Path, *what: str | Path, folder: Path) -> Path:
