@@ -52,7 +52,7 @@ def test_an_encrypted_snapshot_gives_the_live_site_and_a_new_key_the_same_histor
     before = read_history(history)[-1]
     shell.succeed("mv ~/.local/share/kubefolio/alias-key ~/old-key; kubefolio review --old-key ~/old-key")
     translated = read_history(history)[-1]
-    shell.succeed("rm -r history.jsonl .kubefolio; kubefolio snapshot")
+    shell.succeed("rm history.jsonl; kubefolio snapshot")
     anew = read_history(history)[-1]
     assert before.applications != translated.applications == anew.applications
     for group in ("uptime", "traffic"):
@@ -61,7 +61,7 @@ def test_an_encrypted_snapshot_gives_the_live_site_and_a_new_key_the_same_histor
         )
         assert old != kept == new
 
-    shell.succeed("kubefolio build -d ~/live; rm -r .kubefolio; kubefolio build --from snapshot.age -d ~/ci")
+    shell.succeed("kubefolio build -d ~/live; kubefolio build --from snapshot.age -d ~/ci")
     shell.succeed("diff -rq ~/live ~/ci")
 
 
