@@ -19,10 +19,8 @@ from kubefolio.cli.pushing.contents import is_encrypted, name_private_file
 from kubefolio.cli.pushing.published import PublishedText, read_published
 from kubefolio.cli.pushing.search import LeakSearch
 from kubefolio.cli.terminal.output import ResultLine
-from kubefolio.config.mkdocs_yml import list_config_files
 from kubefolio.config.project import Project
 from kubefolio.privacy.findings import Leak
-from kubefolio.publish.seal import SEAL
 from kubefolio.support.terminal import is_owners_terminal
 
 _OURS = re.compile(r"\.schemas/\w+\.json|vendor/(?:kubefolio[^/]*\.(?:whl|tgz)|kubefolio/.*)")
@@ -161,7 +159,7 @@ class _Judge:
                 if not self._is_on_remote(version):
                     blockers.append(Blocker(commit.id, version.path, 0, what, is_whole_file=True))
                 continue
-            if _OURS.fullmatch(file) or self._is_in_scanned_site(version.path):
+            if _OURS.fullmatch(file):
                 continue
             path_in_docs = site.name_in_docs(version.path)
             scanned_as = path_in_docs or file.removeprefix("../")
@@ -191,11 +189,6 @@ class _Judge:
         if values and isinstance(values, str) and path == self._name(Path(values)):
             return "the file with your private_values"
         return "the private part of your history" if _KEEP_OUT.fullmatch(path) else name_private_file(data)
-
-    def _is_in_scanned_site(self, path: str) -> bool:
-        """Return whether a file belongs to a finished public site, as on the branch that `mkdocs gh-deploy` pushes."""
-        folders = [self._checkout.top / folder for folder in PurePosixPath(path).parents]
-        return any((folder / SEAL).is_file() and not list_config_files(folder) for folder in folders)
 
     def _search_label(self, commit: str, label: str, text: str) -> Iterator[Blocker]:
         for leak in self._search.find_secrets("", text.encode(errors="replace")):
