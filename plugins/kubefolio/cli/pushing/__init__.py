@@ -1,6 +1,6 @@
 """What the Git hook checks: that a push gives nothing private to a remote which anyone may be able to read.
 
-`judge.judge_commits` has the order. `remote` says whether a remote needs the check and what it has, `commits` lists the
+`judge.judge_push` has the order. `remote` says whether a remote needs the check and what it has, `commits` lists the
 rest, and `checkout` shows the site as each commit has it. The rules are those of a build: `PrivateFiles` says which
 files are private, and the gate's `Scanner` finds the values.
 
