@@ -143,6 +143,17 @@ def test_the_alias_of_a_host_that_has_gone_matches_nothing():
     assert resolve_exposure(remaining, Settings(exposure=written), [facts()]).internet == (PRIVATE,)
 
 
+@pytest.mark.parametrize(
+    ("entry", "wildcard"), [(PRIVATE, "*.quokka.net"), ("*.quokka.net", "*.net"), (PRIVATE, "*.example.org")]
+)
+def test_a_wildcard_route_may_serve_a_public_host_that_has_lost_its_own(entry, wildcard):
+    remaining = cluster(ingress(address=HOME, hosts={wildcard: "shop"}))
+    public = conceal(StatedExposure(internet=(entry,)))
+    assert shop(add_exposure(remaining, Settings(exposure=public))).zone == "unknown"
+    private = conceal(StatedExposure(internet=(), network=(entry,)))
+    assert shop(add_exposure(remaining, Settings(exposure=private))).zone == "network"
+
+
 def test_an_alias_from_public_yml_works_without_a_fingerprint_but_not_with_another_key(monkeypatch):
     settings = Settings(exposure=StatedExposure(internet=(Aliases(OLD.encode(), {}).code(key_of(HOST)),)))
     assert shop(add_exposure(facts(), settings)).zone == "internet"

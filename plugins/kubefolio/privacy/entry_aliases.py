@@ -45,7 +45,7 @@ def find_names(aliases: Collection[str], key: bytes, candidates: Iterable[str]) 
 
 
 def reveal(stated: StatedExposure, name_by_alias: dict[str, str]) -> StatedExposure:
-    """Return the option with real names. Any other alias stays, and matches nothing, like a name that has gone."""
+    """Return the option with real names. The alias of a name that has gone stays as it is."""
 
     def reveal_entry(entry: str) -> str:
         revealed = _WHOLE_ALIAS.sub(lambda alias: name_by_alias.get(alias[0], alias[0]), entry)

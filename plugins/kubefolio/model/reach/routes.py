@@ -241,6 +241,8 @@ class RouteJudge:
         is_empty_rule = not (host or attachment.rule.backends)
         if _is_exact(host) or attachment.route.kind in _WITHOUT_HOSTS or is_empty_rule:
             return
+        if self._statements.has_nameless_public_host:
+            yield Way("unknown", reason=_MAY_MATCH)
         own = list_ports(attachment)
         possible = own | self._shared.list_possible_ports(attachment)
         for entry in self._statements.list_public_hosts(host):

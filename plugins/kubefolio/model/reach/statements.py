@@ -6,6 +6,7 @@ covers their port. With `others: unknown`, only a plain host or pattern overrule
 """
 
 import json
+import re
 from collections.abc import Collection, Iterable
 from fnmatch import fnmatchcase
 from typing import NamedTuple
@@ -21,6 +22,7 @@ EVERYTHING = "*"
 NOT_LISTED = Missing("the owner hasn't said yet which ways in are public", "undecidable")
 _NARROWNESS = {"class": 0, "entrypoint": 2, "workload": 2}
 _MAIN_ENTRY_POINTS = ("entrypoint/web", "entrypoint/websecure", "entrypoint/default")
+_ENDS_IN_ALIAS = re.compile(r"\b(?:host|domain)-[a-z0-9]{7,}\.example$")
 
 
 class Statement(NamedTuple):
@@ -61,6 +63,8 @@ class Statements:
         self.doubts_others = stated.others == "unknown"
         """Whether the entries are the ticks of a list, and so say nothing about a way in that came later."""
         self._internet = stated.internet
+        self.has_nameless_public_host = any(map(_ENDS_IN_ALIAS.search, stated.internet or ()))
+        """Whether `exposure.internet` has the alias of a host that no object names, which any wildcard may cover."""
         self._unknown = stated.unknown
         self._by_name: dict[str, Statement] = {}
         for entry in stated.network:
