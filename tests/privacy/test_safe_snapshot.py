@@ -74,10 +74,34 @@ def test_a_clone_has_no_file_of_words_and_stops_at_one_all_the_same(listed, tmp_
         assert "docs/index.md:3" in runner.refuse(*command.split())
 
 
-def test_the_file_counts_where_it_is_and_a_second_laptop_carries_the_words_over(listed):
+def test_a_stale_file_loses_no_word_unless_the_owner_accepts_it(listed):
     listed.succeed("snapshot")
+    commit()
     WORDS.write_text("Marlowe\n")
-    assert find_words() == ("Marlowe",)
+    said = listed.refuse("snapshot")
+    assert "words.txt lacks 1 of the words" in said
+    assert "Wrenfield" not in said
+    assert git("status", "--porcelain") == ""
+
+    listed.succeed("snapshot", "--accept-loss", "../volume.age")
+    assert read_words("../volume.age") == ("Marlowe", "Wrenfield")
+    assert "words.txt lacks 1 of the words" in listed.succeed("build")
+    listed.write("docs/index.md", "# Home\n\nI work for Wrenfield.\n")
+    assert "docs/index.md:3" in listed.refuse("build")
+
+    assert "no longer private" in listed.succeed("snapshot", "--accept-loss")
+    assert find_words() == read_words(SNAPSHOT) == ("Marlowe",)
+
+
+def test_other_marks_around_a_word_are_no_loss(listed):
+    WORDS.write_text('- "Wrenfield"  # a customer\n  # since May\n')
+    listed.succeed("snapshot")
+    WORDS.write_text("wrenfield\n")
+    listed.succeed("snapshot")
+
+
+def test_a_second_laptop_without_the_file_carries_the_words_over(listed):
+    listed.succeed("snapshot")
     WORDS.unlink()
     listed.succeed("snapshot")
     assert read_words(SNAPSHOT) == ("Wrenfield",)
@@ -90,7 +114,7 @@ def test_the_committed_words_win_over_those_in_a_collectors_newer_snapshot():
     collect(3)
     assert read_words("../volume/snapshot.age") == ("Wrenfield",)
     WORDS.write_text("Marlowe\n")
-    run("snapshot", day=1)
+    run("snapshot", "--accept-loss", day=1)
     WORDS.unlink()
     assert find_words() == ("Marlowe",)
     collect(4)
@@ -112,9 +136,12 @@ def test_a_snapshot_without_words_opens_but_does_not_stand_in_for_their_file(sit
         find_words()
 
 
-def test_a_committed_file_of_words_is_named(listed):
+def test_a_committed_file_of_words_is_named_and_cannot_be_stale(listed):
     commit()
     assert "git rm --cached words.txt" in listed.succeed("snapshot")
+    WORDS.write_text("Marlowe\n")
+    listed.succeed("snapshot")
+    assert read_words(SNAPSHOT) == ("Marlowe",)
 
 
 @pytest.mark.parametrize("key", ["", OTHER_KEY])

@@ -1,7 +1,7 @@
 """The words that the owner has listed as private, in the option `private_values` or in the file that it names."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from kubefolio.support.errors import SettingsError
@@ -52,6 +52,18 @@ def read_private_values(option: tuple[str, ...] | str, report: ReportProblems = 
             values += _split_doubtful(value)
             report([Problem(Severity.ADVICE, _IS_DOUBTFUL, Path(option).name, number)])
     return tuple(dict.fromkeys(values))
+
+
+def list_missing_values(values: Iterable[str], among: Iterable[str]) -> list[str]:
+    """Return the values that another list lacks. Other quotes, capitals or comments don't make another value."""
+    known = {_strip_marks(value).casefold() for value in among}
+    words = dict.fromkeys(_strip_marks(value) for value in values if not value.startswith("# "))
+    return [word for word in words if word.casefold() not in known]
+
+
+def _strip_marks(line: str) -> str:
+    parts = _LINE.fullmatch(line)
+    return (parts["quoted"] or parts["bare"]) if parts else line
 
 
 def _split_doubtful(value: str) -> Iterator[str]:

@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Sized
 from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.collect.options import PrivacyOptions
 from kubefolio.collect.reading.collected import list_encrypted, read_branch
 from kubefolio.collect.reading.snapshots import parse_private_values
-from kubefolio.config.private_values import NO_FILE, read_private_values
+from kubefolio.config.private_values import NO_FILE, list_missing_values, read_private_values
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.errors import SettingsError, SnapshotError, SourceError
-from kubefolio.support.problems import ReportProblems, ignore
+from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
+from kubefolio.support.programs import run
 
 
 def find_private_values(
     settings: PrivacyOptions, report: ReportProblems = ignore, earlier: tuple[str, ...] | None = None
 ) -> tuple[str, ...]:
-    """Return the words that the owner has listed. Where their file exists, only it counts, so a word can be removed.
+    """Return the words that the owner has listed. A word that only the site's snapshot has counts too.
 
     `earlier` are the words of a snapshot outside the site, such as a collector's last one. They count last.
 
@@ -27,8 +28,14 @@ def find_private_values(
         SettingsError: neither the file nor a snapshot has them.
     """
     option = settings.private_values
-    if not isinstance(option, str) or has_values_file(settings):
-        return read_private_values(option, report)
+    if not isinstance(option, str):
+        return option
+    if has_values_file(settings):
+        only_saved = list_only_saved(settings)
+        if only_saved:
+            text = f"{describe_only_saved(settings, only_saved)}, and those stay private. To see or remove them: "
+            report([Problem(Severity.ADVICE, f"{text}kubefolio snapshot")])
+        return (*read_private_values(option, report), *only_saved)
 
     obstacles: list[str] = []
     carried = _find_carried(settings, obstacles)
@@ -52,10 +59,26 @@ def has_values_file(settings: PrivacyOptions) -> bool:
     return isinstance(option, str) and option != NO_FILE and os.path.exists(option)  # noqa: PTH110  # never raises
 
 
+def list_only_saved(settings: PrivacyOptions) -> list[str]:
+    """Return the words that the site's snapshot has and the file here lacks. Another computer may have added them."""
+    if not has_values_file(settings):
+        return []
+    file = Path(str(settings.private_values))
+    if run("git", "-C", str(file.parent), "ls-files", "--", file.name):  # every clone has the same file
+        return []
+    return list_missing_values(_find_carried(settings, []) or (), among=read_private_values(str(file)))
+
+
+def describe_only_saved(settings: PrivacyOptions, words: Sized) -> str:
+    """Return how many words the file lacks, without naming one."""
+    file = Path(str(settings.private_values))
+    return f"private_values: {file.name} lacks {len(words)} of the words in the encrypted snapshot"
+
+
 def are_values_saved(settings: PrivacyOptions) -> bool:
     """Return whether a build without the file of `private_values` would know all of its words."""
     carried = _find_carried(settings, [])
-    return carried is not None and set(find_private_values(settings)) <= set(carried)
+    return carried is not None and not list_missing_values(find_private_values(settings), among=carried)
 
 
 def _find_carried(settings: PrivacyOptions, obstacles: list[str]) -> tuple[str, ...] | None:
