@@ -271,6 +271,15 @@ def test_the_route_of_the_old_site_is_named():
     assert any(finding.text.startswith(f"Ingress web/old already serves {HOST}") for finding in findings)
 
 
+def test_a_pod_gets_the_key_from_the_variable_if_that_has_it(monkeypatch):
+    monkeypatch.setenv("KUBEFOLIO_ALIAS_KEY", "5f1c9e07b3a24d68" * 4)
+    facts = read_objects([thing(ARGOCD, "Application", "argocd/other")])
+    add_deploy("argocd", HOST, TargetCluster(facts), asks=False)
+    (absent,) = check_application(read_application(), facts, ["kubectl"])
+    create = "kubectl -n notes create secret generic kubefolio-aliases --from-file=key=/dev/stdin"
+    assert f"printenv KUBEFOLIO_ALIAS_KEY | {create}" in absent.next.splitlines()
+
+
 @pytest.mark.slow
 def test_doctor_ticks_only_our_application_at_the_last_commit():
     def check(*objects):
