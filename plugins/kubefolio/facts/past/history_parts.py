@@ -10,6 +10,7 @@ from heapq import merge
 from msgspec.structs import replace
 
 from kubefolio.facts.past.history import GROWING_GROUPS, State, Values, find_period
+from kubefolio.facts.past.misdated import find_well_dated
 
 _GROUPS = ("measures", "ranges", "checks", "backups", "traffic")
 """Those that can have private values."""
@@ -58,8 +59,12 @@ def _pair(lines: Sequence[State], private: Sequence[State]) -> Iterator[tuple[St
     by_day = defaultdict[date, list[int]](list)
     for position, line in enumerate(private):
         by_day[line.at.date()].append(position)
+    displaced = _find_displaced(lines, private)
     end = 0
     for line in lines:
+        if line.at in displaced:
+            yield line, ()
+            continue
         positions = [position for position in by_day[line.at.date()] if position >= end - 1]
         # Its own may have been thinned out, or the line is another computer's: then the day's values still hold.
         earlier = [position for position in positions if private[position].at <= line.at]
@@ -69,6 +74,14 @@ def _pair(lines: Sequence[State], private: Sequence[State]) -> Iterator[tuple[St
             start = min(start, chosen[0])
             end = chosen[0] + 1
         yield line, private[start:end]
+
+
+def _find_displaced(lines: Sequence[State], private: Sequence[State]) -> set[datetime]:
+    """Return the times that the two parts have in different places, as when a merge sorted a misdated line in one."""
+    position_by_time = {line.at: position for position, line in enumerate(private)}
+    positions = [position_by_time[line.at] for line in lines if line.at in position_by_time]
+    in_order = set(find_well_dated([*positions, len(private)]))
+    return {private[position].at for index, position in enumerate(positions) if index not in in_order}
 
 
 def update_private(

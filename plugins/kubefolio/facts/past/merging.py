@@ -15,7 +15,7 @@ from kubefolio.facts.past.backup_history import drop_older_restore, merge_backup
 from kubefolio.facts.past.day_ranges import widen_ranges
 from kubefolio.facts.past.delivery_history import merge_deployments
 from kubefolio.facts.past.history import GROUPS, GROWING_GROUPS, State, Values, join_line, subtract_state
-from kubefolio.facts.past.misdated import drop_misdated
+from kubefolio.facts.past.misdated import drop_misdated, find_true_end
 from kubefolio.facts.past.traffic_history import merge_traffic
 from kubefolio.facts.past.uptime_history import merge_uptime
 
@@ -58,7 +58,7 @@ def straighten(lines: Sequence[Branched]) -> Iterator[State]:
     for line, _base in lines[:shared]:
         last = join_line(last, replace(line, **_WITHOUT_DAYS), drops=True)
     branches = _list_branches(lines, shared)
-    end = max(branch.lines[-1].at for branch in branches)
+    end = branches[-1].end
     seen = heapq.merge(*(_sort_branch(last, branch, end) for branch in branches), key=attrgetter("at"))
     recorded: dict[str, Values] = {group: {} for group in GROWING_GROUPS}
     for time, states in groupby(seen, key=attrgetter("at")):
@@ -79,6 +79,8 @@ class _Branch(NamedTuple):
     lines: list[State]
     has_own_start: bool
     """Whether they begin with a first line, and not after the shared ones."""
+    end: datetime
+    """The last time that no wrong clock gave."""
 
 
 def _list_branches(lines: Sequence[Branched], shared: int) -> list[_Branch]:
@@ -91,8 +93,13 @@ def _list_branches(lines: Sequence[Branched], shared: int) -> list[_Branch]:
         while position is not None and position >= shared:
             line, position = lines[position]
             backwards.append(line)
-        branches.append(_Branch(list(drop_misdated(backwards[::-1], GROWING_GROUPS)), has_own_start=position is None))
-    return sorted(branches, key=lambda branch: branch.lines[-1].at)
+        own = backwards[::-1]
+        last_time = find_true_end(
+            [line.at for line in own], after=None if position is None else lines[position].line.at
+        )
+        trusted = list(drop_misdated(own, GROWING_GROUPS, last_time))
+        branches.append(_Branch(trusted, has_own_start=position is None, end=last_time))
+    return sorted(branches, key=attrgetter("end"))
 
 
 def _sort_branch(at_fork: State, branch: _Branch, end: datetime) -> Iterable[State]:

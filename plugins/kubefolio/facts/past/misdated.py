@@ -23,7 +23,7 @@ _LONGEST_READING = timedelta(days=2)
 """No entry is about a day that ends so long after its line, unless a merge took it from a misdated one."""
 
 
-def find_well_dated(times: Sequence[datetime]) -> list[int]:
+def find_well_dated[Time: (datetime, int)](times: Sequence[Time]) -> list[int]:
     """Return the positions of the longest chronological run that ends with the last time."""
     ends: list[int] = []  # for each length of a run, the position that ends it earliest
     predecessors: list[int] = []
@@ -37,6 +37,13 @@ def find_well_dated(times: Sequence[datetime]) -> list[int]:
         run.append(index)
         index = predecessors[index]
     return run[::-1]
+
+
+def find_true_end(times: Sequence[datetime], after: datetime | None) -> datetime:
+    """Return the last of these times, unless a clock that was behind gave it. They follow a line dated `after`."""
+    later = [time for time in times if after is None or time >= after] or times
+    *longest_run, _ = find_well_dated([*later, max(later)])
+    return later[longest_run[-1]]
 
 
 def drop_misdated(lines: Sequence[State], groups: Collection[str], present: datetime | None = None) -> Iterator[State]:
