@@ -279,7 +279,7 @@ def test_what_another_clone_recorded_with_the_former_key_opens_after_a_merge(tmp
     two = start_clone(tmp_path / "two", one)
     record(two, 11)
     two.commit()
-    for file, content in translate_history(one.history, STRONG_KEY.encode(), OTHER_KEY.encode()):
+    for file, content in translate_history(one.history, STRONG_KEY.encode(), OTHER_KEY.encode(), {}):
         file.write_bytes(content)
     monkeypatch.setenv(KEY, OTHER_KEY)
     one.commit()
@@ -288,6 +288,60 @@ def test_what_another_clone_recorded_with_the_former_key_opens_after_a_merge(tmp
     assert list_totals(one) == [1, 11, 12, 13]
     monkeypatch.setenv(KEY, STRONG_KEY)
     assert list_totals(one) == [None] * 4
+
+
+def test_the_days_of_another_clone_get_the_aliases_of_the_present_key(tmp_path, monkeypatch):
+    keys = (STRONG_KEY, OTHER_KEY, "13579bdf02468ace" * 4)
+    codes = ("bbbbbbb", "ccccccc", "ddddddd")
+    lines = [State(day(0), applications={"name-bbbbbbb": "Healthy"}), State(day(1), measures={"a@name-bbbbbbb": 1})]
+    one = start_clone(tmp_path / "one")
+    one.history.write_bytes(encode_lines(lines[:1]))
+    one.commit()
+    two = start_clone(tmp_path / "two", one)
+    two.history.write_bytes(encode_lines(lines, two.history.read_bytes()))
+    two.commit()
+    for old, new in ((0, 1), (1, 2)):
+        files = translate_history(one.history, keys[old].encode(), keys[new].encode(), {codes[old]: codes[new]})
+        one.history.write_bytes(dict(files)[one.history])
+    one.commit()
+    one.pull(two)
+    monkeypatch.setenv(KEY, keys[-1])
+    history = read_history(one.history)
+    assert [state.applications for state in history] == [{"name-ddddddd": "Healthy"}] * 2
+    assert history[-1].measures == {"a@name-ddddddd": 1}
+
+
+@pytest.mark.parametrize("error", [3.5, 400, -400], ids=["days ahead", "far ahead", "far behind"])
+@pytest.mark.parametrize("position", [1, 3, 6])
+@pytest.mark.parametrize("is_migration", [False, True])
+def test_a_wrong_clock_on_one_of_two_laptops_loses_no_total(error, position, is_migration, tmp_path, time_machine):
+    def record_on(clone, *days):
+        for number in days:
+            time_machine.move_to(day(number))
+            clone.record(day(number), (3, int(number) % 20 + 1, "1.0"))
+
+    one = start_clone(tmp_path / "one")
+    one.encrypts = not is_migration
+    record_on(one, 0, 1)
+    one.commit()
+    two = start_clone(tmp_path / "two", one)
+    two.encrypts = not is_migration
+    record_on(two, 2)
+    two.commit()
+    if is_migration:  # only the private parts are merged
+        one.pull(two)
+    days = [3, 4, 5, 6, 7, 8]
+    record_on(one, *days[:position], days[position - 1] + error, *days[position:])
+    one.commit()
+    one.pull(two)
+    one.encrypts = two.encrypts = True
+    record_on(one, 9)
+    one.commit()
+    two.pull(one)
+    record_on(two, 10)
+    two.commit()
+    kept = start_clone(tmp_path / "fresh", two).read()
+    assert [kept.get(day(number)) for number in range(11)] == [(3, number + 1, "1.0") for number in range(11)]
 
 
 @pytest.mark.slow

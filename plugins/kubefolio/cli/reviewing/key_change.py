@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -14,7 +13,7 @@ from pathlib import Path
 from kubefolio.authoring.mentions import describe_mention, find_mentions
 from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.cli.options import CONFIG
-from kubefolio.cli.reviewing.history_key_change import has_encrypted_lines, open_with_found_key, translate_history
+from kubefolio.cli.reviewing.history_key_change import has_locked_lines, open_with_found_key, translate_history
 from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key
 from kubefolio.collect.policy import UNSAVED
@@ -35,9 +34,7 @@ from kubefolio.measures import load_catalogue
 from kubefolio.model.zones import state_exposure
 from kubefolio.privacy.aliases import (
     ALIAS,
-    ALPHABET,
     KEY,
-    LENGTH,
     Aliases,
     AliasSettings,
     has_fingerprint,
@@ -52,6 +49,7 @@ from kubefolio.privacy.decisions import FILE
 from kubefolio.privacy.encryption import decrypt, encrypt, is_encrypted_with, refuse_weak_key
 from kubefolio.privacy.entry_aliases import find_names, list_aliases, take_letters
 from kubefolio.privacy.key_mistakes import explain_mishandled_key
+from kubefolio.privacy.keyed_codes import replace_codes
 from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.names import key_of
 from kubefolio.support.errors import SettingsError, SnapshotError
@@ -61,9 +59,6 @@ from kubefolio.support.problems import Problem, ignore
 from kubefolio.support.programs import run
 from kubefolio.support.text import read_text
 
-_KEYED = re.compile(rf"(?<=-)[{ALPHABET}]{{{LENGTH}}}(?![a-z0-9])|\b[0-9a-f]{{10}}\b")
-"""The letters of an alias, or a fingerprint in the history."""
-
 
 class _Translation:
     """What each alias and fingerprint becomes. A hash can't be reversed, so it needs the text behind each."""
@@ -71,12 +66,12 @@ class _Translation:
     def __init__(self, old_key: bytes, new_key: bytes) -> None:
         self.old_key = old_key
         self.new_key = new_key
-        self._new_by_old: dict[str, str] = {}
+        self.new_by_old: dict[str, str] = {}
         self._fingerprinted: dict[str, str] = {}
 
     def add_alias(self, old_alias: str, name: str) -> None:
         new_alias = Aliases(self.new_key, {}).code(name)
-        self._new_by_old[take_letters(old_alias)] = take_letters(new_alias)
+        self.new_by_old[take_letters(old_alias)] = take_letters(new_alias)
 
     def add_names(self, names: Iterable[str]) -> None:
         for name in names:
@@ -91,13 +86,13 @@ class _Translation:
     def add_fingerprints(self) -> None:
         """Work out the new fingerprints. Their texts may have the aliases in `exposure`, so those come first."""
         for old, text in self._fingerprinted.items():
-            self._new_by_old[old] = fingerprint_uptime(self.new_key, self.apply(text))
+            self.new_by_old[old] = fingerprint_uptime(self.new_key, self.apply(text))
 
     def add_key(self, old_fingerprint: str) -> None:
-        self._new_by_old[take_letters(old_fingerprint)] = take_letters(Aliases(self.new_key, {}).identify_key())
+        self.new_by_old[take_letters(old_fingerprint)] = take_letters(Aliases(self.new_key, {}).identify_key())
 
     def apply(self, text: str) -> str:
-        return _KEYED.sub(lambda match: self._new_by_old.get(match[0], match[0]), text)
+        return replace_codes(text, self.new_by_old)
 
 
 def change_key(old_file: Path) -> list[ResultLine]:
@@ -148,7 +143,7 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
     if not (has_old_key and is_read):
         lacking = "Prometheus" if has_old_key else "the old key"
         yield f"Without {lacking}, the history's uptime and requests only stay in the totals, and not for each host"
-    if not has_old_key and any(has_encrypted_lines(Path(cluster.history)) for cluster in clusters):
+    if not has_old_key and any(map(has_locked_lines, clusters)):
         yield "The history's private part only opens with the old key. It's kept, in case that you find the key"
     if not is_read and any(is_encrypted(cluster.snapshot or "") for cluster in clusters):
         yield "The cluster wasn't read, so a private name that your aliases.json lacks will look like a new one"
@@ -278,7 +273,8 @@ def _translate_exposure(settings: Settings, translation: _Translation) -> Iterat
 
 def _translate_data(settings: Settings, translation: _Translation) -> Iterator[tuple[Path, bytes]]:
     """Yield all files of a cluster's history, and its encrypted snapshot, which may have a collector's history."""
-    yield from translate_history(Path(settings.history), translation.old_key, translation.new_key, translation.apply)
+    history = Path(settings.history)
+    yield from translate_history(history, translation.old_key, translation.new_key, translation.new_by_old)
     for file in _list_encrypted(settings):
         with suppress(FileNotFoundError, SnapshotError):  # the next `kubefolio snapshot` says what to do
             text = decrypt(file.read_bytes(), translation.old_key, str(file)).decode()

@@ -6,7 +6,7 @@ merges pieces as it merges other lines. A piece that this key doesn't open is al
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from io import BytesIO
 from itertools import groupby
 
@@ -16,6 +16,7 @@ from kubefolio.facts.past.hidden_past import merge_by_time
 from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.privacy.encryption import AGE_HEADER, decrypt, encrypt
+from kubefolio.privacy.keyed_codes import replace_codes
 from kubefolio.support.errors import DamagedSnapshotError, LockedSnapshotError, SnapshotError
 
 
@@ -30,6 +31,8 @@ class Piece(msgspec.Struct, frozen=True, omit_defaults=True):
     """The hashes of files in `.kubefolio/` that the pieces already include."""
     earlier_keys: tuple[str, ...] = ()
     """The site's former keys. Another clone may have recorded with one of them, and be merged later."""
+    new_codes: tuple[tuple[str, str], ...] = ()
+    """What each alias and fingerprint of those keys has become, for the lines of such a clone."""
 
 
 class EncryptedPart:
@@ -43,13 +46,15 @@ class EncryptedPart:
         if key:
             self._open_with(key, encrypted)
         self._bytes_by_piece = {piece: data for data, piece in self._opened.items()}
-        self.earlier_keys = sorted({earlier for piece in self._opened.values() for earlier in piece.earlier_keys})
-        for earlier in self.earlier_keys:
+        self._earlier_keys = sorted({earlier for piece in self._opened.values() for earlier in piece.earlier_keys})
+        for earlier in self._earlier_keys:
             self._open_with(earlier.encode(), encrypted)
         self.pieces = [self._opened[data] for data in encrypted if data in self._opened]
         self.locked = [data for data in encrypted if data not in self._opened]
         """The lines of other keys."""
         self.taken_in = {digest for piece in self.pieces for digest in piece.taken_in}
+        # The pieces of the present key were opened first, and know of the latest change.
+        self._new_codes = dict(pair for piece in reversed(self._opened.values()) for pair in piece.new_codes)
 
     @property
     def is_locked(self) -> bool:
@@ -73,39 +78,43 @@ class EncryptedPart:
         except (DamagedSnapshotError, msgspec.MsgspecError) as error:
             raise damaged from error
 
+    def translate(self, text: str) -> str:
+        """Return a history's text with the present key's aliases in place of those of former keys."""
+        return replace_codes(text, self._new_codes)
+
     def read_values(self) -> list[State]:
         """Return the lines with the values that the site hides, with those of all computers in the order of time."""
         return list(decode_lines(self._join_values(), self._name))
 
     def read_hidden(self) -> list[State]:
         """Return the past of hidden applications."""
-        texts = (piece.hidden.encode() for piece in self.pieces)
+        texts = (self.translate(piece.hidden).encode() for piece in self.pieces)
         return merge_by_time(line for text in texts for line in decode_lines(text, self._name))
 
     def _join_values(self) -> bytes:
-        return "".join(piece.values for piece in self.pieces).encode()
+        return self.translate("".join(piece.values for piece in self.pieces)).encode()
 
     def replace(self, values: Sequence[State], hidden: Sequence[State], taken_in: Iterable[str]) -> list[bytes]:
         """Return the encrypted lines for this content, after those of other keys."""
         assert self._key  # noqa: S101  # the caller has seen that it can encrypt
         pieces = (
-            Piece(taken_in=tuple(sorted({*self.taken_in, *taken_in})), earlier_keys=tuple(self.earlier_keys)),
+            Piece(earlier_keys=tuple(self._earlier_keys), new_codes=tuple(sorted(self._new_codes.items()))),
+            Piece(taken_in=tuple(sorted({*self.taken_in, *taken_in}))),
             Piece(hidden=encode_lines(hidden).decode()),
             *_cut_by_month(values, encode_lines(values, self._join_values())),
         )
         own = [self._bytes_by_piece.get(piece) or _encrypt(piece, self._key) for piece in pieces if piece != Piece()]
         return [*self.locked, *own]
 
-    def change_key(self, new_key: bytes, translate: Callable[[str], str]) -> list[bytes]:
-        """Return the encrypted lines, with each that was opened now for a new key. `translate` changes the aliases."""
-        if not (self._key and self.pieces):
-            return self.locked
-        translated = (
-            msgspec.structs.replace(piece, values=translate(piece.values), hidden=translate(piece.hidden))
-            for piece in self.pieces
-        )
-        pieces = (Piece(earlier_keys=(self._key.decode(),)), *translated)
-        return [*self.locked, *(_encrypt(piece, new_key) for piece in pieces)]
+    def change_key(self, new_key: bytes, new_codes: Mapping[str, str]) -> list[bytes]:
+        """Return the encrypted lines, with each that was opened now for a new key. Aliases get their `new_codes`."""
+        earlier_keys = (*self._earlier_keys, self._key.decode()) if self._key and self.pieces else ()
+        codes = {old: new_codes.get(code, code) for old, code in self._new_codes.items()} | dict(new_codes)
+        pieces = [Piece(earlier_keys=earlier_keys, new_codes=tuple(sorted(codes.items())))]
+        for piece in self.pieces:
+            values = replace_codes(piece.values, codes)
+            pieces.append(Piece(values, replace_codes(piece.hidden, codes), piece.taken_in))
+        return [*self.locked, *(_encrypt(piece, new_key) for piece in pieces if piece != Piece())]
 
 
 def _cut_by_month(lines: Sequence[State], text: bytes) -> Iterator[Piece]:

@@ -102,7 +102,7 @@ class StoredHistory:
     @cached_property
     def public(self) -> list[State]:
         """Return the lines that anyone can read."""
-        return list(decode_lines(self._content, str(self.path)))
+        return self._decode(self._content, self.path)
 
     @cached_property
     def private(self) -> list[State]:
@@ -115,7 +115,11 @@ class StoredHistory:
         return merge_by_time([*self._read_ignored(locate_hidden(self.path)), *self.encrypted.read_hidden()])
 
     def _read_ignored(self, file: Path) -> list[State]:
-        return list(decode_lines(self._not_taken_in.get(file, b""), str(file)))
+        return self._decode(self._not_taken_in.get(file, b""), file)
+
+    def _decode(self, content: bytes, file: Path) -> list[State]:
+        text = self.encrypted.translate(content.decode(errors="surrogateescape"))  # any encoding keeps its bytes
+        return list(decode_lines(text.encode(errors="surrogateescape"), str(file)))
 
     def join(self, *, borrows: bool = True) -> list[State]:
         """Return the lines with their private values. `join_private` explains `borrows`."""
