@@ -51,7 +51,12 @@ def commit_stage(lab, stage, folder):
 
 
 def serve_objects(objects):
-    """Return a context with the URL of a server that lists objects as the API server does: sorted by their names."""
+    """Return a context with the URL of a server that lists objects as the API server does."""
+    return serving(answer_with_objects(objects), Faults())
+
+
+def answer_with_objects(objects):
+    """Return a function that answers a request to the API server. Objects are sorted by their names."""
     by_kind = defaultdict(list)
     for one in sorted(objects, key=lambda one: (one["metadata"].get("namespace", ""), one["metadata"]["name"])):
         by_kind[one["apiVersion"], one["kind"]].append(one)
@@ -69,7 +74,7 @@ def serve_objects(objects):
         body = bodies.get(request.path.partition("?")[0])
         return Answer(200 if body else 404, json.dumps(body or {}).encode())
 
-    return serving(ask, Faults())
+    return ask
 
 
 def _serve_machines(by_kind):
