@@ -15,13 +15,13 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
 from functools import cached_property, partial
 from itertools import pairwise
-from typing import Annotated, Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 import msgspec
 
 from kubefolio.facts.image import COMMIT
 from kubefolio.facts.measure_name import parse_measure_name
-from kubefolio.facts.past.misdated import drop_misdated, find_well_dated
+from kubefolio.facts.past.misdated import Dated, drop_misdated, find_well_dated
 from kubefolio.facts.software import plain
 from kubefolio.facts.track_record import withhold_recorded
 from kubefolio.support.language import tr
@@ -38,13 +38,12 @@ FINE = timedelta(days=14)
 """So long there's a state for each hour; of older days only the last one is kept."""
 
 
-class State(msgspec.Struct, frozen=True, omit_defaults=True):
+class State(Dated, frozen=True, omit_defaults=True):
     """A cluster at one moment, as a public site shows it. A group is None where it couldn't be read.
 
     In a line of the file, a group holds only what changed, and None for what is gone.
     """
 
-    at: Annotated[datetime, msgspec.Meta(tz=True)]
     cluster: str = ""
     """Which cluster it is, see `Namespace.cluster`; empty where the facts don't say."""
     applications: Values | None = None

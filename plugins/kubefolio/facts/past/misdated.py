@@ -9,18 +9,23 @@ import re
 from bisect import bisect_right
 from collections.abc import Collection, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
+from typing import Annotated
 
+import msgspec
 from msgspec.structs import replace
 
-if TYPE_CHECKING:
-    from kubefolio.facts.past.history import State, Values
-
+_Entries = dict[str, object]
 _TIME = re.compile(r"(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d))?")
 _MARKER = "_until"
 """Ends the keys that say how far backups have been looked at. They're only true together."""
 _LONGEST_READING = timedelta(days=2)
 """No entry is about a day that ends so long after its line, unless a merge took it from a misdated one."""
+
+
+class Dated(msgspec.Struct, frozen=True):
+    """A line of a history, as far as its clock matters."""
+
+    at: Annotated[datetime, msgspec.Meta(tz=True)]
 
 
 def find_well_dated[Time: (datetime, int)](times: Sequence[Time]) -> list[int]:
@@ -46,7 +51,9 @@ def find_true_end(times: Sequence[datetime], after: datetime | None) -> datetime
     return later[longest_run[-1]]
 
 
-def drop_misdated(lines: Sequence[State], groups: Collection[str], present: datetime | None = None) -> Iterator[State]:
+def drop_misdated[Line: Dated](
+    lines: Sequence[Line], groups: Collection[str], present: datetime | None = None
+) -> Iterator[Line]:
     """Yield the lines without what a wrong clock put into these growing groups, so that earlier values count again.
 
     A line from the future loses what hadn't happened yet at the next recording, which may be the one at `present`.
@@ -57,9 +64,9 @@ def drop_misdated(lines: Sequence[State], groups: Collection[str], present: date
     known: dict[str, set[str]] = {group: set() for group in groups}
     for position, line in enumerate(lines):
         following = run[bisect_right(run, position - 1)]
-        kept: dict[str, Values] = {}
+        kept: dict[str, _Entries] = {}
         for group in groups:
-            values: Values = getattr(line, group) or {}
+            values: _Entries = getattr(line, group) or {}
             if line.at > times[following]:
                 values = _select_past(_drop_markers(values), times[following])
             elif following != position:
@@ -71,16 +78,16 @@ def drop_misdated(lines: Sequence[State], groups: Collection[str], present: date
         yield replace(line, **{group: values or None for group, values in kept.items()})
 
 
-def _drop_markers(values: Values) -> Values:
+def _drop_markers(values: _Entries) -> _Entries:
     return {key: value for key, value in values.items() if not key.partition("@")[0].endswith(_MARKER)}
 
 
-def _select_new(values: Values, known: set[str], wrong_time: datetime) -> Values:
+def _select_new(values: _Entries, known: set[str], wrong_time: datetime) -> _Entries:
     wrong_day = wrong_time.date().isoformat()
     return {key: value for key, value in values.items() if key not in known and not key.startswith(wrong_day)}
 
 
-def _select_past(values: Values, present: datetime) -> Values:
+def _select_past(values: _Entries, present: datetime) -> _Entries:
     """Return the entries that name no time after the present, and no day that hasn't ended by then."""
     limit = present.astimezone(UTC).isoformat()
 
