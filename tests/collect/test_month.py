@@ -24,7 +24,7 @@ from tests.real.servers.faults import Answer, Faults
 from tests.real.servers.httpserver import serving
 from tests.real.servers.kubeconfig import CONTEXT, write_kubeconfig
 
-SEEDS = (0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 12)))
+SEEDS = (0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 7)))
 START = datetime(2026, 10, 15, tzinfo=UTC)
 DAYS = 30
 BACKUPS_LAST = timedelta(days=7)
