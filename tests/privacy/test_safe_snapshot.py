@@ -89,8 +89,19 @@ def test_a_stale_file_loses_no_word_unless_the_owner_accepts_it(listed):
     listed.write("docs/index.md", "# Home\n\nI work for Wrenfield.\n")
     assert "docs/index.md:3" in listed.refuse("build")
 
-    assert "no longer private" in listed.succeed("snapshot", "--accept-loss")
+    assert "left out of snapshot.age" in listed.succeed("snapshot", "--accept-loss")
     assert find_words() == read_words(SNAPSHOT) == ("Marlowe",)
+
+
+def test_a_word_counts_whichever_cluster_was_saved_last(listed):
+    listed.succeed("snapshot", "home.age")
+    WORDS.write_text("Wrenfield\nMarlowe\n")
+    listed.succeed("snapshot", "edge.age")
+    WORDS.unlink()
+    listed.configure(
+        private_values=WORDS.name, clusters={name: {"snapshot": f"{name}.age"} for name in ("home", "edge")}
+    )
+    assert find_words() == ("Wrenfield", "Marlowe")
 
 
 def test_other_marks_around_a_word_are_no_loss(listed):

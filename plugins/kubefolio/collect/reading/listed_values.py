@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sized
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
 
 from kubefolio.collect.options import PrivacyOptions
@@ -82,8 +83,18 @@ def are_values_saved(settings: PrivacyOptions) -> bool:
 
 
 def _find_carried(settings: PrivacyOptions, obstacles: list[str]) -> tuple[str, ...] | None:
-    """Return the words of the first snapshot that has some. `obstacles` gets why one couldn't be opened."""
-    for name, data in _read_snapshots(settings):
+    """Return the words of all the site's snapshots, since each cluster's is saved at its own time.
+
+    None means that no snapshot has a list. `obstacles` gets why one couldn't be opened.
+    """
+    found = (_find_in_versions(file, settings, obstacles) for file in list_encrypted(settings))
+    lists = [words for words in found if words is not None]
+    return tuple(dict.fromkeys(chain.from_iterable(lists))) if lists else None
+
+
+def _find_in_versions(file: Path, settings: PrivacyOptions, obstacles: list[str]) -> tuple[str, ...] | None:
+    """Return the words of the first version of a snapshot that has a list."""
+    for name, data in _read_versions(file):
         try:
             carried = parse_private_values(data, name, settings.aliases)
         except SnapshotError as error:
@@ -94,19 +105,18 @@ def _find_carried(settings: PrivacyOptions, obstacles: list[str]) -> tuple[str, 
     return None
 
 
-def _read_snapshots(settings: PrivacyOptions) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and the bytes of each encrypted snapshot of a site, the owner's before the collector's.
+def _read_versions(file: Path) -> Iterator[tuple[str, bytes]]:
+    """Yield the name and the bytes of each version of an encrypted snapshot, the owner's before the collector's.
 
     A collector only copies the owner's words, so its own are never newer, even if its data is.
     """
-    for file in list_encrypted(settings):
-        with suppress(OSError):
-            yield str(file), file.read_bytes()
-        with suppress(SourceError):  # a pipeline may have put a collector's file in place of the committed one
-            yield f"HEAD:{file.name}", _read_committed(file)
-        branch, collected = read_branch(file)
-        if collected:
-            yield f"{branch}:{file.name}", collected
+    with suppress(OSError):
+        yield str(file), file.read_bytes()
+    with suppress(SourceError):  # a pipeline may have put a collector's file in place of the committed one
+        yield f"HEAD:{file.name}", _read_committed(file)
+    branch, collected = read_branch(file)
+    if collected:
+        yield f"{branch}:{file.name}", collected
 
 
 def _read_committed(file: Path) -> bytes:
