@@ -217,6 +217,43 @@ def test_the_picture_of_a_page_that_git_ignores_is_private():
     push()
 
 
+def test_a_private_file_that_was_moved_or_copied_is_stopped_as_in_a_build(site):
+    take_photo("docs/runbooks/rack.jpg", has_position=False)
+    commit({".gitignore": "values.txt\n/docs/runbooks/\n", "docs/runbooks/restore.md": f"{RUNBOOK}![](rack.jpg)\n"})
+    site.write("docs/runbooks/keys.md", "# Keys\n\nThe spare key is under the mat.\n")
+    site.succeed("build")
+    Path("docs/runbooks/keys.md").rename("docs/keys.md")
+    shutil.copy("docs/runbooks/rack.jpg", "docs/copy.jpg")
+    commit()
+    assert list_places(refuse()) == ["docs/copy.jpg", "docs/keys.md"]
+
+
+def test_the_dump_that_the_site_reads_is_private(site):
+    configure(site, sources={"kubernetes": {"dump": "cluster.json"}})
+    commit({"cluster.json": Path("../dump.json").read_bytes()})
+    assert "cluster.json: the dump of your cluster" in refuse()
+
+
+def test_the_way_out_covers_every_private_page_and_leaves_a_site_that_builds(site):
+    marked = "---\nprivate: true\n---\n# Mine\n"
+    files = {"docs/runbooks/a.md": RUNBOOK, "docs/runbooks/db/b.md": "# B\n", "docs/my [1].md": marked}
+    commit({".gitignore": "values.txt", "docs/work.md": "# Work\n\n[How](runbooks/a.md)\n", **files})
+    said = refuse()
+    follow(said, "git reset")
+    for command in re.findall(r"^ +(printf .*)", said, re.MULTILINE):
+        subprocess.run(command, shell=True, check=True)  # noqa: S602
+    assert "'private_docs': /my [1].md /runbooks/" in said
+    configure(site, private_docs="/runbooks/")
+    commit()
+    push()
+    assert not {"values.txt", *files} & set(git("ls-files").splitlines())
+
+    git("clean", "-xfd", "--exclude=values.txt")
+    assert Path("docs/runbooks/a.md").read_text() == RUNBOOK
+    shutil.rmtree("docs/runbooks")
+    site.succeed("build")
+
+
 def test_names_only_count_in_published_text(site):
     text = f"On {NODE}, {HIDDEN} serves {HOST} at 192.168.7.11."
     configure(site, exposure={"internet": [HOST]})
@@ -314,7 +351,7 @@ def test_a_secret_that_was_removed_again_stops_the_push_until_the_advice_is_foll
     said = refuse()
     assert re.search(rf"docs/a\.md:3: .*, in commit {first}", said)
     follow(said, "git reset")
-    follow(said, "echo")
+    follow(said, "printf")
     commit()
     push()
     assert Path("docs/runbooks/restore.md").read_text() == RUNBOOK

@@ -20,7 +20,7 @@ from kubefolio.authoring.unpublished.once_private import OncePrivate
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.unpublished.private_patterns import OPTION
 from kubefolio.authoring.written import list_unpublished
-from kubefolio.collect.policy import Policy
+from kubefolio.collect.policy import DEFAULT, Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.project import Project
@@ -31,6 +31,7 @@ from kubefolio.support.page_text import list_todos, remove_todos, replace_todos
 from kubefolio.support.problems import Problem, ReportProblems, Severity
 from kubefolio.support.terminal import is_owners_terminal, plain
 
+_LAST_BUILD = "docs.json"
 _TO_CHOOSE = "In each one's front matter, write 'private: true' to keep it out, or 'private: false' to publish it"
 
 
@@ -108,7 +109,7 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     files = PrivateFiles(setup.project, drafts_and_excluded, main.project.settings.private_docs)
     advice = list(map(_advise, files.list_advice()))
 
-    last_build = find_memory(main.project, policy) / "docs.json"
+    last_build = find_memory(main.project, policy) / _LAST_BUILD
     # A private site may show every file, so its preview shouldn't wait for a long Git history.
     past = OncePrivate(main.project, files, [last_build], with_git=not main.site.is_private)
     exposed_pages = _find_exposed_pages(past, files)
@@ -144,6 +145,14 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     can_delete_later = not (policy.is_serving and main.project.settings.engine == "zensical")
     held_back = _select_held_back(past, files, can_delete_later=can_delete_later)
     return _add_private_files(left_out, setup, files, held_back)
+
+
+def add_once_private(project: Project, files: PrivateFiles) -> None:
+    """Add to the private files those that an earlier build saw as private, and their copies. This saves nothing."""
+    past = OncePrivate(project, files, [find_memory(project, DEFAULT) / _LAST_BUILD], with_git=False)
+    exposed_pages = _find_exposed_pages(past, files)
+    _hold_back_former_attachments(past, files)
+    files.paths |= exposed_pages
 
 
 def find_memory(project: Project, policy: Policy) -> Path:

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 from collections.abc import Iterator, Sequence
 
+from kubefolio.authoring.page_files import PAGE_SUFFIXES
 from kubefolio.cli.pushing.commits import PushedCommit
 from kubefolio.cli.pushing.judge import Blocker
 from kubefolio.cli.pushing.remote import Remote
 from kubefolio.cli.terminal.output import ResultLine, count
+from kubefolio.support.git_ignore import spell_rule
 
 _SHOWN = 20
 _SHORT_ID = 9
@@ -31,7 +34,9 @@ def explain_push(blockers: Sequence[Blocker], commits: Sequence[PushedCommit], r
     lines = ["Nothing was pushed, since anyone may be able to read that remote."]
     if any(blocker.commit for blocker in blockers):
         lines.append("A later commit that removes these doesn't help: a push sends every commit.")
-        lines.append("With that branch checked out, undo the unpushed commits. Your files stay as they are:")
+        lines.append(
+            "With that branch checked out, undo the commits that this remote lacks. Your files stay as they are:"
+        )
         lines.append(f"  {_spell_undo(blockers, commits)}")
         lines += _list_corrections(blockers)
         lines.append("Then commit and push again. A tag on those commits has to be made again too.")
@@ -68,13 +73,30 @@ def _spell_undo(blockers: Sequence[Blocker], commits: Sequence[PushedCommit]) ->
 
 
 def _list_corrections(blockers: Sequence[Blocker]) -> Iterator[str]:
-    if files := [blocker.file for blocker in blockers if blocker.is_whole_file]:
-        yield "Encrypt private files with git-crypt, or keep them out of Git. At the top of the repository:"
-        file = shlex.quote(files[0])
-        yield f"  echo /{file} >> .gitignore && git rm --cached --ignore-unmatch {file}"
+    yield from _explain_private_files([blocker for blocker in blockers if blocker.is_whole_file])
     if any(blocker.is_position for blocker in blockers):
         yield "Replace each photo by its copy in the built site, or run: exiftool -gps:all= -overwrite_original PHOTO"
     if any(blocker.line for blocker in blockers):
         yield "Remove the private values from those lines."
     if any(blocker.can_be_accepted for blocker in blockers):
         yield "To publish a name or a value of your pages instead: kubefolio review"
+
+
+def _explain_private_files(blockers: Sequence[Blocker]) -> Iterator[str]:
+    """Yield the commands that take private files out of Git. `git clean` spares a folder that's a repository."""
+    if folders := sorted({blocker.private_folder for blocker in blockers} - {""}):
+        yield "Give private pages a repository of their own, and commit them there. At the top of this one:"
+        yield from (f"  {_spell_removal([f'{folder}/'])} && git -C {shlex.quote(folder)} init" for folder in folders)
+    if files := sorted({blocker.file for blocker in blockers if not blocker.private_folder}):
+        yield "Keep a copy of these files, since git clean -x deletes what's ignored. At the top of the repository:"
+        yield f"  {_spell_removal(files)}"
+    if patterns := sorted({blocker.missing_pattern for blocker in blockers} - {""}):
+        yield f"So that a clone without them still builds, add these lines to 'private_docs': {' '.join(patterns)}"
+    if any(blocker.file.endswith(PAGE_SUFFIXES) for blocker in blockers):
+        yield "Or encrypt them with git-crypt. To publish a page instead, write 'private: false' in its front matter."
+
+
+def _spell_removal(paths: Sequence[str]) -> str:
+    rules = (os.fsdecode(spell_rule(path)) for path in paths)
+    ignore = f"printf '\\n%s' {shlex.join(rules)} '' >> .gitignore"  # its last line may lack a line break
+    return f"{ignore} && git rm -rq --cached --ignore-unmatch -- {shlex.join(paths)}"

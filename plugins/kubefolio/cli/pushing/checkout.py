@@ -89,6 +89,11 @@ class SiteVersion:
                 private.add(path)
         return private
 
+    def find_private_folder(self, path: str) -> str:
+        """Return the outermost private folder around a file, as a path in docs/; empty if it's in none."""
+        around = [place for place in self._private_places if self.name_in_docs(path).startswith(place)]
+        return min(around, key=len, default="").removesuffix("/")
+
     @cached_property
     def _private_places(self) -> tuple[str, ...]:
         return tuple(f"{place}/" for place in (*self.files.marked_folders, *self.files.patterns.list_plain_paths()))

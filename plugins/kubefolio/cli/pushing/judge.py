@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from kubefolio.authoring.page_files import PAGE_OR_COPY
+from kubefolio.authoring.unpublished.left_out import add_once_private
 from kubefolio.cli.pushing.checkout import Checkout, SiteVersion
 from kubefolio.cli.pushing.commits import Clone, PushedCommit
 from kubefolio.cli.pushing.contents import is_encrypted, name_private_file
@@ -57,6 +58,10 @@ class Blocker(NamedTuple):
     """Whether it's in what the public build would publish, so that a build would stop too."""
     can_be_accepted: bool = False
     is_position: bool = False
+    private_folder: str = ""
+    """The private folder that has the file, as a path in the repository."""
+    missing_pattern: str = ""
+    """What `private_docs` needs, so that a clone without this page still builds."""
 
 
 class _Version(NamedTuple):
@@ -188,7 +193,14 @@ class _Judge:
         values = self._project.settings.private_values
         if values and isinstance(values, str) and path == self._name(Path(values)):
             return "the file with your private_values"
+        if path in self._dumps:
+            return "the dump of your cluster"
         return "the private part of your history" if _KEEP_OUT.fullmatch(path) else name_private_file(data)
+
+    @cached_property
+    def _dumps(self) -> set[str]:
+        sources = (cluster.sources.kubernetes for cluster in self._project.settings.list_clusters())
+        return {self._name(Path(source.dump)) for source in sources if source and source.dump}
 
     def _search_label(self, commit: str, label: str, text: str) -> Iterator[Blocker]:
         for leak in self._search.find_secrets("", text.encode(errors="replace")):
@@ -210,14 +222,36 @@ class _Judge:
                 continue
             is_published = (version.path, version.blob) in final and version.path not in in_the_end[version.commit]
             if not (is_published or self._adds_no_text(version) or self._is_on_remote(version)):
-                is_page = PAGE_OR_COPY.fullmatch(version.path)
-                what = "a private page" if is_page else "a file that only your private site has"
-                yield Blocker(version.commit, version.path, 0, what, is_whole_file=True)
+                yield self._describe_private(version)
+
+    def _describe_private(self, version: _Version) -> Blocker:
+        """Return the blocker for a private file in docs/, with what it takes to keep that out of Git."""
+        site = self._on_disk
+        name = site.name_in_docs(version.path)
+        folder = site.find_private_folder(version.path)
+        is_page = bool(PAGE_OR_COPY.fullmatch(version.path))
+        is_unlisted = is_page and name in site.files.paths and name not in site.files.patterns.private
+        pattern = f"/{folder}/" if folder else f"/{name}"
+        return Blocker(
+            version.commit,
+            version.path,
+            0,
+            "a private page" if is_page else "a file that only your private site has",
+            is_whole_file=True,
+            private_folder=folder and str(site.docs / folder),
+            missing_pattern=pattern if is_unlisted else "",
+        )
+
+    @cached_property
+    def _on_disk(self) -> SiteVersion:
+        """The site on disk. Only that has the private pages that Git ignores, and so knows their files and copies."""
+        site = SiteVersion(self._project, self._repository.top)
+        add_once_private(self._project, site.files)
+        return site
 
     def _trace_privacy(self) -> tuple[dict[str, set[str]], dict[str, set[str]]]:
         """Return for each commit the paths that are private from then on at any time, and those that are in the end."""
-        # Only the disk has the private pages that Git ignores, and so knows whose pictures are theirs.
-        on_disk = SiteVersion(self._project, self._repository.top).select_private(self._changed)
+        on_disk = self._on_disk.select_private(self._changed)
         before_disk = self._repository.list_ids(self._repository.resolve_commits(["HEAD"]), self._push.known)
         private: dict[str, set[str]] = {}
         for commit in self._commits:

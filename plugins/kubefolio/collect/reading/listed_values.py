@@ -51,7 +51,9 @@ def find_private_values(
         "If the site has a plain snapshot: kubefolio init --encrypt"
     )
     problem = f"private_values: {option}: can't be read, and no snapshot gives its words"
-    raise SettingsError(f"{problem}.\n{obstacles[0] if obstacles else advice}")
+    if obstacles:
+        advice = f"{obstacles[0]}\nIf that key is lost, so are the words. Write the file again"
+    raise SettingsError(f"{problem}.\n{advice}")
 
 
 def has_values_file(settings: PrivacyOptions) -> bool:
