@@ -365,7 +365,7 @@ def test_a_column_that_is_nearly_all_unknown_is_left_out_with_its_remedy(unknown
     page = show(read_objects(objects))["applications"]
     assert ("Reachable from" in read_texts(page, "thead th")) == is_shown
     remedies = [text for text in read_texts(page, ".kf-sum") if "column is left out" in text]
-    assert ["exposure:" in remedy for remedy in remedies] == ([] if is_shown else [True])
+    assert ["kubefolio doctor" in remedy for remedy in remedies] == ([] if is_shown else [True])
 
 
 def test_hosts_without_a_domain_are_counted():

@@ -19,7 +19,7 @@ _TIME = re.compile(r"(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d))?")
 _MARKER = "_until"
 """Ends the keys that say how far backups have been looked at. They're only true together."""
 _LONGEST_READING = timedelta(days=2)
-"""No entry is about a day that ends so long after its line, unless a merge took it from a misdated one."""
+"""No entry is about a day that ends so long after the last line, unless 1.9.0 merged it from a misdated one."""
 
 
 class Dated(msgspec.Struct, frozen=True):
@@ -72,7 +72,7 @@ def drop_misdated[Line: Dated](
             elif following != position:
                 values = _select_new(values, known[group], line.at)
             elif group == "backups":
-                values = _select_past(values, line.at + _LONGEST_READING)
+                values = _select_past(values, times[-1] + _LONGEST_READING)
             known[group].update(values)
             kept[group] = values
         yield replace(line, **{group: values or None for group, values in kept.items()})
