@@ -58,9 +58,9 @@ ARG SNAPSHOT=""
 ARG EDITION=public
 ARG SITE_URL=http://127.0.0.1:8080/
 ENV KUBEFOLIO_FROM=${SNAPSHOT} KUBEFOLIO_EDITION=${EDITION} SITE_URL=${SITE_URL}
-# Strict, with the gate: what must not be published ends the build here.
+# With the gate: what must not be published ends the build here.
 RUN --mount=type=secret,id=alias-key \
-  KUBEFOLIO_ALIAS_KEY_FILE=/run/secrets/alias-key kubefolio build --into /srv/kubefolio
+  KUBEFOLIO_ALIAS_KEY_FILE=/run/secrets/alias-key kubefolio build --unattended --into /srv/kubefolio
 
 # A configuration that nginx refuses stops the build. Its access log is /dev/stdout, which this user may not open in CI.
 # hadolint ignore=DL3006

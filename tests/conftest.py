@@ -49,7 +49,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 def pytest_configure() -> None:
     """Show the product its owner's computer, also in CI or a pod. Collect garbage as seldom as the command does."""
-    for name in ("CI", "TF_BUILD", "BUILD_NUMBER", "KUBERNETES_SERVICE_HOST"):
+    for name in ("CI", "TF_BUILD", "BUILD_NUMBER", "GITHUB_REF", "CI_MERGE_REQUEST_IID", "KUBERNETES_SERVICE_HOST"):
         os.environ.pop(name, None)
     gc.set_threshold(100_000, 50, 100)
 

@@ -105,7 +105,7 @@ def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, 
     (site / file).write_text(text)
     computer.push(site, "--no-verify")  # the hook can't check a site whose snapshot is damaged
     said, steps = examine(computer, site)
-    assert steps == ["kubefolio build --from snapshot.age"]
+    assert steps == ["kubefolio build --from snapshot.age --unattended"]
     assert "Looked up" not in said
 
 

@@ -164,7 +164,7 @@ def test_a_site_built_from_the_branch_shows_the_current_cluster(
     pod: Pod, pushed: tuple[str, str, str], apiserver: ApiServer, tmp_path: Path
 ) -> None:
     """Uses the guide's commands in a clone like that of a pipeline."""
-    fetch = re.search(r"```bash\n(git fetch .*?)kubefolio build\n```", GUIDE, re.DOTALL)
+    fetch = re.search(r"```bash\n(git fetch .*?)kubefolio build --unattended\n```", GUIDE, re.DOTALL)
     assert fetch
     apiserver.create_many([next(one for one in objects("lab") if one["kind"] == "Application")])
     history, earlier = pod.folder / "snapshot/history.jsonl", re.sub(r'(?<="at":")\d+', "2025", pushed[2])
@@ -181,7 +181,7 @@ def test_a_site_built_from_the_branch_shows_the_current_cluster(
     environment = {**os.environ, **QUIET, "GIT_CONFIG_GLOBAL": str(config)}
     run_shell(f"git clone --quiet file://{pod.folder}/repository.git .", tmp_path / "clone", environment)
     write_site(tmp_path / "clone")
-    build = f"{fetch[1]}{sys.executable} -m kubefolio build".replace("in home edge;", "in edge;")
+    build = f"{fetch[1]}{sys.executable} -m kubefolio build --unattended".replace("in home edge;", "in edge;")
     run_shell(build, tmp_path / "clone", environment)
 
     site = tmp_path / "clone/site/clusters/edge"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -16,7 +17,7 @@ from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import open_site
 from kubefolio.cli.terminal.output import ResultLine, count, show, show_error, working
-from kubefolio.collect.policy import Policy
+from kubefolio.collect.policy import PIPELINE, POD, STRICT, Policy
 from kubefolio.collect.reading.last_data import find_last_data
 from kubefolio.collect.reading.losses import refuse_worse_site
 from kubefolio.collect.source_problems import judge_empty
@@ -71,8 +72,9 @@ def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None)
 @click.option(
     "--strict/--no-strict",
     default=None,
-    help="Stop at a failed claim, a failed source or a broken link. The default, except with --every.",
+    help="Stop at a missed claim, a failed source or a broken link. The default, except with --every.",
 )
+@click.option("--unattended", is_flag=True, help="For CI: publish despite a missed claim or a broken link.")
 @click.option("--accept-loss", is_flag=True, help="Build even if data on the old site can't be read any more.")
 @click.option("--in-loop", is_flag=True, hidden=True, help="This is one of the builds of --every.")
 @click.pass_context
@@ -84,6 +86,7 @@ def build_command(
     markdown: Path | None,
     *,
     strict: bool | None = None,
+    unattended: bool = False,
     accept_loss: bool = False,
     site_dir: str = "",
     in_loop: bool = False,
@@ -93,8 +96,6 @@ def build_command(
         raise click.UsageError("-d, --into and --markdown each name a folder to write to. Choose one")
     if into:
         into = into.absolute()
-    if strict is None:
-        strict = not every
     if every:
         if into is None:
             raise click.UsageError("--every needs --into DIR")
@@ -111,7 +112,20 @@ def build_command(
     else:
         if in_loop:
             _refuse_unasked_private_site()
-        show([_build(into, site_dir, is_strict=strict, accepts_loss=accept_loss)])
+        policy = _choose_policy(strict=strict, unattended=unattended)
+        show([_build(into, replace(policy, accepts_loss=accept_loss, site_dir=site_dir))])
+
+
+def _choose_policy(*, strict: bool | None, unattended: bool) -> Policy:
+    """Return the policy that the flags ask for. `strict` is None without --strict and --no-strict."""
+    if strict is not None:
+        return STRICT if strict else POD
+    return PIPELINE if unattended and not _is_for_pull_request() else STRICT
+
+
+def _is_for_pull_request() -> bool:
+    """Return whether CI runs this for a pull request. Its author watches that job, and it keeps no old site online."""
+    return os.environ.get("GITHUB_REF", "").startswith("refs/pull/") or "CI_MERGE_REQUEST_IID" in os.environ
 
 
 def _refuse_unasked_private_site() -> None:
@@ -173,12 +187,12 @@ def _read_chart_policy() -> dict[str, list[str]]:
         return {}
 
 
-def _build(into: Path | None, site_dir: str, *, is_strict: bool, accepts_loss: bool) -> ResultLine:
+def _build(into: Path | None, policy: Policy) -> ResultLine:
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
     project = load_project(CONFIG)
-    folder = Path(site_dir) if site_dir else project.output_dir
-    build = Build(Policy(is_strict=is_strict, stays_online=not is_strict, accepts_loss=accepts_loss, site_dir=site_dir))
+    folder = Path(policy.site_dir) if policy.site_dir else project.output_dir
+    build = Build(policy)
     with _saying_that_it_stopped(build):
         warnings, pages = _build_for_nginx(project, build, into) if into else _build_in_folder(project, build, folder)
 
@@ -249,9 +263,12 @@ def _compare_with(before: BuildRecord, policy: Policy) -> Policy:
 def _is_fit_to_publish(build: Build, record: BuildRecord) -> bool:
     """Return whether a site is public, and no failed source kept the private names from its scan.
 
-    A strict build stops at such a source. A plain snapshot lacks the names too, but by the owner's choice.
+    A strict build stops at such a source, and a pipeline at such a snapshot. A plain snapshot lacks the names too, but
+    by the owner's choice.
     """
-    went_on_after_failure = record.sources_failed and not build.policy.is_strict
+    has_only_snapshots = not any(cluster.is_live for cluster in build.edition.clusters)
+    has_opened_all = build.policy.is_strict or (build.policy.is_pipeline and has_only_snapshots)
+    went_on_after_failure = record.sources_failed and not has_opened_all
     has_lost_names = went_on_after_failure and build.edition.names_known != "all"
     return record.is_public and not has_lost_names
 

@@ -81,7 +81,7 @@ def _add_statements(
     cluster = reading.cluster
     settings = project.of_cluster(cluster.name).settings
     report = name_cluster(cluster.name, report)
-    is_unattended = policy.stays_online
+    is_unattended = policy.is_unattended
 
     name_filter = choose_name_filter(settings, cluster.facts, report)
     earlier = [reading.fallback] if reading.fallback else []

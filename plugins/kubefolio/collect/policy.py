@@ -1,4 +1,14 @@
-"""How a site is being built or looked at, which decides what may stop that, and what it reads and saves."""
+"""How a site is being built or looked at, which decides what may stop that, and what it reads and saves.
+
+    stops the build                               by hand   in a pipeline   in a pod
+    a leak, a page that can't be built            yes       yes             yes
+    a loss of data                                yes       yes             only that of all clusters
+    `old_facts: fail`, an unusable snapshot       yes       yes             no
+    a missed claim, a link, a plugin's warning    yes       no              no
+    advice                                        no        no              no
+
+Nobody watches a pipeline or a pod, and the site that a stopped build leaves online is less true than the new one.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +27,9 @@ class Policy:
     is_strict: bool = False
     """A failed claim, a failed source or a mistake on a page stops the build."""
     stays_online: bool = False
-    """Only private data stops the build, or a site that can't be built."""
+    """It's a pod's build, or one with --no-strict: the last data, or no data, stands in for what can't be read."""
+    is_pipeline: bool = False
+    """CI publishes the site. It has no last data, and may not see the site that it replaces."""
     is_serving: bool = False
     """It's a preview: facts are reused between builds, and nothing is recorded or signed."""
     shared_host: str = ""
@@ -58,9 +70,14 @@ class Policy:
             return False
         if problem.severity is Severity.LEAK:
             return not self.is_serving  # a preview publishes nothing
-        if problem.severity is Severity.ERROR:
-            return not self.stays_online  # with --no-strict, as in a new pod that has no other site to serve
-        return problem.severity is Severity.FAULT and self.is_strict
+        if problem.severity is Severity.FAULT:
+            return self.is_strict
+        return problem.severity is Severity.ERROR
+
+    @property
+    def is_unattended(self) -> bool:
+        """Return whether nobody watches the build, so that it publishes what's true now in spite of a mistake."""
+        return self.stays_online or self.is_pipeline
 
     @property
     def shows_last_data(self) -> bool:
@@ -75,6 +92,11 @@ class Policy:
 
 DEFAULT = Policy()
 STRICT = Policy(is_strict=True)
+"""For `build` by hand, and in the job of a pull request."""
+PIPELINE = Policy(is_pipeline=True)
+"""For `build --unattended`."""
+POD = Policy(stays_online=True)
+"""For `build --every` and `build --no-strict`."""
 TRIAL = Policy(is_trial=True)
 """For `check` and `review`."""
 INSPECTION = Policy(is_inspection=True)

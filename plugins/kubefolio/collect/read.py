@@ -151,6 +151,14 @@ class _ClusterReader:
         """Return the settings for this cluster."""
         return self.project.settings
 
+    @property
+    def _may_be_left_out(self) -> bool:
+        """Return whether the site goes on with its other clusters if this one's snapshot is unusable.
+
+        A pipeline doesn't, since its scan has no other source of this cluster's private names.
+        """
+        return bool(self.name) and not self.policy.is_pipeline
+
     def read(self) -> ClusterReading:
         """Read the cluster from its live sources, else its snapshot, else the example, and check what was read."""
         # This also moves last data with an older file name. A build from a snapshot scans for the names in them too.
@@ -248,22 +256,19 @@ class _ClusterReader:
         if not self.settings.snapshot:
             return None
         snapshot = None
-        # An unusable snapshot mustn't stop a site that has other clusters to show, or that has to stay online.
-        is_one_of_several = bool(self.name)
-        with _handling_bad_snapshot(self.report, only_warns=is_one_of_several or self.policy.stays_online):
+        with _handling_bad_snapshot(self.report, only_warns=self._may_be_left_out or self.policy.stays_online):
             snapshot = open_fallback(Path(self.settings.snapshot), live, self.settings.aliases)
         return snapshot  # noqa: RET504  # it stays None after a warning
 
     def _read_snapshot(self, file: Path) -> ClusterReading:
         """Read a cluster that has no live sources from its snapshot.
 
-        If the file can't be used, a site with several clusters warns, and shows this cluster's facts as Missing.
+        If the file can't be used, a site with several clusters may warn, and show this cluster's facts as Missing.
         """
         snapshot = None
         facts = unread(NO_SNAPSHOT, self.settings.kinds)
         history = ""
-        is_one_of_several = bool(self.name)
-        with _handling_bad_snapshot(self.report, only_warns=is_one_of_several):
+        with _handling_bad_snapshot(self.report, only_warns=self._may_be_left_out):
             snapshot = open_untracked(file, self.settings.aliases, or_collected=self.policy.uses_earlier_data)
             facts = snapshot.facts
             if self.policy.uses_earlier_data:  # pages show the kinds that are named now, even if it lacks them

@@ -25,6 +25,6 @@ command. `prepare_for_site` is for a site's facts, and `prepare_for_snapshot` fo
 
 To *judge* is to yield a `Problem` for each thing that's wrong: in `judge_written` for the owner's pages, and in
 `check_built` for the built files. `report` takes them, and only a build's stops, if `collect.policy.Policy.stops_at`
-one. Of those, only a leak stops a pod, and `check` only lists what would stop a strict build.
+one. `collect/policy.py` has the table of what stops which build. `check` only lists what would stop a strict one.
 *Written* pages are the owner's, and *made* ones are generated. `inputs.py` *keeps* results between a preview's builds.
 """

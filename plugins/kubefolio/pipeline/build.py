@@ -170,9 +170,9 @@ class Build:
         generated_paths = {file.path for file in generated}
         self.links = CrossLinks(self.measured, written, generated_paths, self.moved, self.prose)
         self.reference = ReferenceBlocks(self.measured, self.report, self.links.names)
-        # A new application's page may get the address of a page of the owner's. That stops other builds, but a site
-        # that has to stay online goes without the generated page.
-        if self.policy.stays_online:
+        # A new application's page may get the address of a page of the owner's. That stops other builds, but one
+        # that nobody watches goes without the generated page.
+        if self.policy.is_unattended:
             generated = placement.give_way(generated, written, self.links.notes.by_page.values(), self.report)
         self.made = placement.add_redirects(generated, written, self.moved)
 

@@ -39,7 +39,7 @@ def _count_problems(problems: Iterable[Problem], policy: Policy) -> int:
     """Return how many problems would stop a strict build, or need the owner although nobody watches this one."""
     texts = set()
     for problem in problems:
-        is_neglected = problem.severity is Severity.UPKEEP and policy.stays_online
+        is_neglected = problem.severity is Severity.UPKEEP and policy.is_unattended
         if is_neglected or STRICT.stops_at(problem):
             texts.add(problem.text)
     return len(texts)

@@ -150,7 +150,7 @@ class Prose:
         words = words or encode(verdict.claim.sentence)
         if other := find_other_numbers(words.striptags(), verdict.claim):
             self.warnings.append(Problem(Severity.FAULT, describe_other_numbers(other, verdict.claim)))
-        if not mention.may_link:
+        if other or not mention.may_link:  # a build that goes on mustn't tick a number that nothing has checked
             return words
         return self.adapt(render_claim(self._word(verdict), words, page, with_caveat=False), page)
 

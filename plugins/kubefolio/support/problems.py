@@ -26,9 +26,9 @@ class Severity(IntEnum):
     UPKEEP = 2
     """A warning about what gets worse until the owner acts. It stops nothing, but an unattended build counts it."""
     FAULT = 3
-    """Stops a strict build."""
+    """The site would have something false or broken, or an unmet claim. It stops a strict build."""
     ERROR = 4
-    """Stops every build, unless the site has to stay online."""
+    """Stops every build."""
     LEAK = 5
     """Stops every build that could be published."""
 

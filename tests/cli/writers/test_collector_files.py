@@ -226,6 +226,8 @@ def test_doctor_builds_as_strictly_as_the_pipeline_does(start):
     Path("docs/rack.md").write_text("# The rack\n\nSee [the switch](switch.md).\n")
     workflow = Path(".github/workflows/image.yml")
     with click.Context(main):
+        assert check_pages_build(load_settings(CONFIG)).level == "ok"
+        workflow.write_text(workflow.read_text().replace(" --unattended", ""))
         assert "switch.md" in check_pages_build(load_settings(CONFIG)).text
         workflow.write_text(workflow.read_text().replace("kubefolio build", "kubefolio build --no-strict"))
         assert check_pages_build(load_settings(CONFIG)).level == "ok"

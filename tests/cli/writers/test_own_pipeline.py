@@ -22,7 +22,7 @@ KEY = "KUBEFOLIO_ALIAS_KEY"
 SECRET = "${{ secrets.KUBEFOLIO_ALIAS_KEY }}"
 INSTALL = ["pip install -r requirements.txt", "pip install -r vendor/requirements.txt"]
 MOUNT = "RUN --mount=type=secret,id=alias-key,mode=0444"
-BUILD = "kubefolio build --from snapshot.age"
+BUILD = "kubefolio build --from snapshot.age --unattended"
 SETTINGS = Settings(history="history.jsonl")
 
 

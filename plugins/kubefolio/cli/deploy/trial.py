@@ -14,9 +14,15 @@ import yaml
 
 from kubefolio.cli.deploy.edition import find_edition, read_default_edition
 from kubefolio.cli.deploy.way import find_way_of_ci
-from kubefolio.cli.deploy.writers.layout import find_pipeline, find_values, has_collector, read_if_there
-from kubefolio.cli.deploy.writers.own_build import list_own_builds, read_code
-from kubefolio.cli.deploy.writers.pipelines import list_snapshots, name_build
+from kubefolio.cli.deploy.writers.layout import (
+    find_pipeline,
+    find_site_dockerfile,
+    find_values,
+    has_collector,
+    read_if_there,
+)
+from kubefolio.cli.deploy.writers.own_build import list_own_builds, read_strictness, runs_kubefolio
+from kubefolio.cli.deploy.writers.pipelines import UNATTENDED, list_snapshots, name_build
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.deploy.writers.values import read_section
 from kubefolio.cli.options import CONFIG
@@ -29,6 +35,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.privacy.blocked import find_blocked
 from kubefolio.publish.committed_history import copy_committed_history
 
+_LIVE_BUILD = f"kubefolio build {UNATTENDED}"
 _SETTING = "contentSecurityPolicy"
 _NAMED_EDITION = re.compile(rf"^[^#\n]*{EDITION}[:=][ \"']*(\w+)", re.MULTILINE)
 _KINDS = {
@@ -50,7 +57,8 @@ def check_build(settings: Settings, values: dict[str, Any]) -> Iterator[ResultLi
     if values.get("mode") != "image":
         command = "kubefolio build --no-strict"
     else:
-        command = name_build(settings) if _has_snapshots(settings) else "kubefolio build"
+        command = name_build(settings) if _has_snapshots(settings) else _LIVE_BUILD
+        command = _follow_pipelines(command, [Path(find_site_dockerfile())])
     with TemporaryDirectory(prefix="kubefolio-") as folder:
         build = _build(command, folder, find_edition(values))
         yield build
@@ -73,13 +81,19 @@ def check_pages_build(settings: Settings) -> ResultLine:
     if _has_snapshots(settings):
         command = name_build(settings)
     elif has_collector():  # it hasn't pushed yet, and will read what this computer does
-        command = "kubefolio build"
+        command = _LIVE_BUILD
     else:
         return ResultLine("skipped", "not checked: the snapshot is on a collector's branch", "Build")
-    if any("--no-strict" in read_code(pipeline) for pipeline in pipelines):
-        command += " --no-strict"
     with TemporaryDirectory(prefix="kubefolio-") as folder:
-        return _build(command, folder, "public")
+        return _build(_follow_pipelines(command, pipelines), folder, "public")
+
+
+def _follow_pipelines(command: str, pipelines: list[Path]) -> str:
+    """Return our pipelines' command, but as strict as the build in these files, if they have one."""
+    flags = {read_strictness(file) for file in pipelines if runs_kubefolio(file)}
+    if not flags or UNATTENDED in flags:
+        return command
+    return command.replace(UNATTENDED, "--no-strict" if "--no-strict" in flags else "--strict")
 
 
 def _has_snapshots(settings: Settings) -> bool:

@@ -135,9 +135,9 @@ def refuse_worse_site(clusters: Fleet, policy: Policy) -> None:
             headline, list_problems(live[0].facts), "set the 'snapshot' option to a snapshot.age, which has the names"
         )
     step = _advise_accepting(clusters, policy)
-    is_unattended = policy.last_data is not None  # nobody could accept the loss, and the old site is false by now
+    is_for_server = policy.last_data is not None  # nobody could accept the loss, and the old site is false by now
     for cluster in clusters:
-        if not is_unattended and _is_empty_successor(cluster, policy):
+        if not is_for_server and _is_empty_successor(cluster, policy):
             reason = f"{cluster.name or 'this one'} is empty. Is the context right, and is everything restored?"
             _refuse("The site is from another cluster, so it stays as it is", [reason], step)
     if policy.stays_online and not all(lists_nothing(cluster.facts) for cluster in clusters):
@@ -186,7 +186,7 @@ def _list_site_losses(cluster: Cluster, policy: Policy) -> list[Missing]:
     before = policy.readable_before.get(cluster.name)
     losses = list_losses(before or (), facts)
     loses_all = before and not list_readable_kinds(facts)  # also if the site had other sources
-    if policy.is_gh_deploy and (before is None or loses_all):
+    if (policy.is_gh_deploy or policy.is_pipeline) and (before is None or loses_all):
         # Without a record of these sources, the old site may have anything. But many roles always lacked a kind,
         # so a forbidden one only counts if even the Deployments can't be read.
         is_loss = is_unreadable if is_unreadable(facts.deployments.value) else is_failure

@@ -9,10 +9,12 @@ from kubefolio.cli.deploy.writers.existing_pipelines import PIPELINES
 from kubefolio.cli.deploy.writers.layout import is_ours, read_if_there
 from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.config.overrides import FROM
+from kubefolio.support.text import line_at
 
 _ENGINE_BUILD = re.compile(r"(mkdocs(-material)?|properdocs|zensical) build\b")
 _DEPLOY = re.compile(r"mkdocs gh-deploy|mike deploy")
 _OUR_BUILD = re.compile(r"kubefolio build\b")
+_STRICTNESS = re.compile(r"kubefolio build\b(?:\\\n|[^\n&;])*(--unattended|--no-strict|--strict)\b")
 _NO_COMMAND = re.compile(r"\s*(#|(- )?name:)")
 _ENDS_OF_TEXTS = (".dockerignore", ".md", ".txt")
 _BACKSLASH = r"\\ *\n\s*"
@@ -69,6 +71,19 @@ def runs_kubefolio(file: Path) -> bool:
     """Return whether the owner has changed their build to use kubefolio."""
     code = read_code(file)
     return FROM in code or bool(_OUR_BUILD.search(code))
+
+
+def find_our_build(file: Path) -> int:
+    """Return the line on which a file runs `kubefolio build`; 0 if it doesn't."""
+    code = read_code(file)
+    command = _OUR_BUILD.search(code)
+    return line_at(code, command.start()) if command else 0
+
+
+def read_strictness(file: Path) -> str:
+    """Return the flag that says what stops a file's `kubefolio build`; empty if it has none."""
+    command = _STRICTNESS.search(read_code(file))
+    return command[1] if command else ""
 
 
 def list_site_images(repository: SiteRepository, site_dir: str) -> list[Path]:

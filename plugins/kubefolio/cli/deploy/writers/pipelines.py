@@ -22,6 +22,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.support.files import package_path
 
+UNATTENDED = "--unattended"
 _SCRIPT = "vendor/kubefolio-ci.sh"
 _TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
     loader=jinja2.FileSystemLoader(package_path("assets/deploy")),
@@ -144,8 +145,9 @@ def _choose_stage(repository: SiteRepository) -> str:
 
 
 def name_build(settings: Settings, snapshot: str = "") -> str:
-    """Return the command that builds the site where no cluster can be reached."""
-    return "kubefolio build" if settings.clusters else f"kubefolio build --from {snapshot or name_snapshot()}"
+    """Return the command with which every pipeline builds the site. No cluster can be reached there."""
+    source = "" if settings.clusters else f" --from {snapshot or name_snapshot()}"
+    return f"kubefolio build{source} {UNATTENDED}"
 
 
 def needs_key(settings: Settings, snapshot: str = "") -> bool:
