@@ -99,6 +99,15 @@ def test_no_group_keeps_the_future_not_even_after_a_merge(group, key, value):
     assert getattr(skim(merged)[-1], group) == getattr(first, group)
 
 
+def test_a_merge_keeps_the_true_day_after_several_that_are_ahead(time_machine):
+    time_machine.move_to(NOW)
+    first, *ahead, true = (
+        State(time, backups={f"{time.date()}": "1 0"}) for time in (NOW - 5 * DAY, NOW + YEAR, NOW + YEAR + DAY, NOW)
+    )
+    merged = merge_histories([[first, *ahead, true], [first, State(NOW - DAY)]])
+    assert skim(merged)[-1].backups == first.backups | true.backups
+
+
 def test_a_clock_that_is_behind_by_less_than_the_last_pause_changes_no_gap(tmp_path, time_machine):
     """The order of the lines doesn't tell which of the two is misdated, so either must do."""
     for hours_ago, error_h in ((120, 0), (96, 0), (84, -14), (72, 0), (0, 0)):

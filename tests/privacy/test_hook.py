@@ -231,7 +231,27 @@ def test_a_private_file_that_was_moved_or_copied_is_stopped_as_in_a_build(site):
 def test_the_dump_that_the_site_reads_is_private(site):
     configure(site, sources={"kubernetes": {"dump": "cluster.json"}})
     commit({"cluster.json": Path("../dump.json").read_bytes()})
-    assert "cluster.json: the dump of your cluster" in refuse()
+    assert "cluster.json: a dump of your cluster" in refuse()
+
+
+@pytest.mark.usefixtures("site")
+def test_a_dump_that_the_site_no_longer_reads_is_private_too():
+    node = {"apiVersion": "v1", "kind": "Node", "status": {"nodeInfo": {"kubeletVersion": "v1.34.0"}}}
+    dump = {"apiVersion": "v1", "items": [node], "kind": "List"}
+    page = f"# Nodes\n\n```yaml\n{yaml.safe_dump(dump)}```\n"
+    commit({"old.json": json.dumps(dump, indent=2), "old.yaml": yaml.safe_dump(dump), "docs/nodes.md": page})
+    assert list_places(refuse()) == ["old.json", "old.yaml"]
+
+
+@pytest.mark.usefixtures("site")
+def test_the_way_out_leaves_a_public_page_of_a_private_folder_in_git():
+    commit({"docs/runbooks/a.md": RUNBOOK, "docs/runbooks/guests.md": "---\nprivate: false\n---\n# Guests\n"})
+    said = refuse()
+    follow(said, "git reset")
+    follow(said, "printf")
+    commit()
+    push()
+    assert git("ls-files", "docs/runbooks").split() == ["docs/runbooks/.meta.yml", "docs/runbooks/guests.md"]
 
 
 def test_the_way_out_covers_every_private_page_and_leaves_a_site_that_builds(site):
@@ -242,7 +262,7 @@ def test_the_way_out_covers_every_private_page_and_leaves_a_site_that_builds(sit
     follow(said, "git reset")
     for command in re.findall(r"^ +(printf .*)", said, re.MULTILINE):
         subprocess.run(command, shell=True, check=True)  # noqa: S602
-    assert "'private_docs': /my [1].md /runbooks/" in said
+    assert re.findall(r"^ +(/.*)", said, re.MULTILINE) == [r"/my \[1\].md", "/runbooks/"]
     configure(site, private_docs="/runbooks/")
     commit()
     push()

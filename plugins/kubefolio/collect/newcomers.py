@@ -27,7 +27,9 @@ def announce_newcomers(cluster: Cluster, project: Project) -> Iterator[Problem]:
     named = list_named(cluster.facts)
     if named is None:
         return
-    file = find_last_data(project.config_file.resolve()) / f"{cluster.name or 'cluster'}.public.txt"
+    # With another key, all aliases differ. Then the history tells, which `review --old-key` has translated.
+    name = f"{cluster.name or 'cluster'}{project.settings.decisions.key.removeprefix('key')}.public.txt"
+    file = find_last_data(project.config_file.resolve()) / name
     before = _recall_names(cluster, file, named)
     with suppress(OSError):  # the history still tells
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -54,7 +54,8 @@ def _advise_without_cluster(cluster: Cluster) -> str:
     if "kubernetes" not in failed_sources(facts):
         return ""
     if facts.version.origin.from_dump:  # what failed is a file with kubectl's output, and not a server
-        return ""
+        has_one_snapshot = facts.edition == "public" and not cluster.name
+        return "Where that file is missing, as in CI, add --from snapshot.age" if has_one_snapshot else ""
     if is_failure(facts.version.value) and facts.version.value.code == REJECTED:  # the remedy is to log in again
         return ""
     if facts.edition == "private":

@@ -6,7 +6,6 @@ import os
 import shlex
 from collections.abc import Iterator, Sequence
 
-from kubefolio.authoring.page_files import PAGE_SUFFIXES
 from kubefolio.cli.pushing.commits import PushedCommit
 from kubefolio.cli.pushing.judge import Blocker
 from kubefolio.cli.pushing.remote import Remote
@@ -91,9 +90,11 @@ def _explain_private_files(blockers: Sequence[Blocker]) -> Iterator[str]:
         yield "Keep a copy of these files, since git clean -x deletes what's ignored. At the top of the repository:"
         yield f"  {_spell_removal(files)}"
     if patterns := sorted({blocker.missing_pattern for blocker in blockers} - {""}):
-        yield f"So that a clone without them still builds, add these lines to 'private_docs': {' '.join(patterns)}"
-    if any(blocker.file.endswith(PAGE_SUFFIXES) for blocker in blockers):
-        yield "Or encrypt them with git-crypt. To publish a page instead, write 'private: false' in its front matter."
+        yield "So that a clone without them still builds, add these lines below 'private_docs: |':"
+        yield from (f"  {pattern}" for pattern in patterns)
+        yield "To publish one of those pages instead, write 'private: false' in its front matter."
+    if blockers:
+        yield "Files that git-crypt encrypts may stay in this repository."
 
 
 def _spell_removal(paths: Sequence[str]) -> str:

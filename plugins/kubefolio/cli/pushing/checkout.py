@@ -8,8 +8,10 @@ from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
+from itertools import filterfalse
 from pathlib import Path, PurePosixPath
 
+from kubefolio.authoring.page_files import is_hidden
 from kubefolio.authoring.unpublished.private import PrivateFiles
 from kubefolio.authoring.written import list_unpublished
 from kubefolio.cli.pushing.commits import Clone
@@ -90,8 +92,10 @@ class SiteVersion:
         return private
 
     def find_private_folder(self, path: str) -> str:
-        """Return the outermost private folder around a file, as a path in docs/; empty if it's in none."""
+        """Return the outermost folder around a file that has nothing public, as a path in docs/; else nothing."""
         around = [place for place in self._private_places if self.name_in_docs(path).startswith(place)]
+        public = list(filterfalse(is_hidden, self.files.all - self.files.paths))
+        around = [place for place in around if not any(file.startswith(place) for file in public)]
         return min(around, key=len, default="").removesuffix("/")
 
     @cached_property

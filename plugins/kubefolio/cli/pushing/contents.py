@@ -7,6 +7,7 @@ from contextlib import suppress
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.privacy.encryption import AGE_HEADER
 
+DUMP = "a dump of your cluster"
 _ENCRYPTED = (
     AGE_HEADER,
     b"\0GITCRYPT\0",
@@ -23,6 +24,8 @@ _CIPHERTEXT = re.compile(
     rb"|\bAg[A-D][A-Za-z0-9+/=]{600,}"  # a SealedSecret
 )
 _PRIVATE_SNAPSHOT = re.compile(rb'\W*"schema":\s*\d+,\s*"edition":\s*"private",\s*"example":\s*false')
+_DUMP = re.compile(rb'\W*(?:apiVersion|items|kind)"?\s*:.*?\bkubeletVersion"?\s*:', re.DOTALL)
+"""Objects as kubectl prints them, with a node's status. No manifest has that."""
 _PRIVATE_BANNER = re.compile(rb"<aside class=\W?kf-demo\b.{0,400}?<code>kubefolio serve --public</code>", re.DOTALL)
 
 
@@ -42,6 +45,8 @@ def name_private_file(data: bytes) -> str:
     """Return which of kubefolio's private files this is; empty if it's none."""
     if _PRIVATE_SNAPSHOT.match(data):
         return "a private snapshot"
+    if _DUMP.match(data):
+        return DUMP
     if _PRIVATE_BANNER.search(data):
         return "a page of the private site"
     return "the table of your aliases" if _is_alias_table(data) else ""

@@ -16,7 +16,7 @@ from kubefolio.authoring.page_files import PAGE_OR_COPY
 from kubefolio.authoring.unpublished.left_out import add_once_private
 from kubefolio.cli.pushing.checkout import Checkout, SiteVersion
 from kubefolio.cli.pushing.commits import Clone, PushedCommit
-from kubefolio.cli.pushing.contents import is_encrypted, name_private_file
+from kubefolio.cli.pushing.contents import DUMP, is_encrypted, name_private_file
 from kubefolio.cli.pushing.published import PublishedText, read_published
 from kubefolio.cli.pushing.search import LeakSearch
 from kubefolio.cli.terminal.output import ResultLine
@@ -194,7 +194,7 @@ class _Judge:
         if values and isinstance(values, str) and path == self._name(Path(values)):
             return "the file with your private_values"
         if path in self._dumps:
-            return "the dump of your cluster"
+            return DUMP
         return "the private part of your history" if _KEEP_OUT.fullmatch(path) else name_private_file(data)
 
     @cached_property
@@ -239,7 +239,7 @@ class _Judge:
             "a private page" if is_page else "a file that only your private site has",
             is_whole_file=True,
             private_folder=folder and str(site.docs / folder),
-            missing_pattern=pattern if is_unlisted else "",
+            missing_pattern=re.sub(r"[][*?\\]", r"\\\g<0>", pattern) if is_unlisted else "",
         )
 
     @cached_property

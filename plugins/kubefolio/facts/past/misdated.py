@@ -14,12 +14,14 @@ from typing import Annotated
 import msgspec
 from msgspec.structs import replace
 
+from kubefolio.support.clock import is_future
+
 _Entries = dict[str, object]
 _TIME = re.compile(r"(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d))?")
 _MARKER = "_until"
 """Ends the keys that say how far backups have been looked at. They're only true together."""
-_LONGEST_READING = timedelta(days=2)
-"""No entry is about a day that ends so long after the last line, unless 1.9.0 merged it from a misdated one."""
+_LONGEST_READING = timedelta(days=4)
+"""An entry about a day that ends later than this after its line is one that 1.9.0 merged from a misdated line."""
 
 
 class Dated(msgspec.Struct, frozen=True):
@@ -48,7 +50,9 @@ def find_true_end(times: Sequence[datetime], after: datetime | None) -> datetime
     """Return the last of these times, unless a clock that was behind gave it. They follow a line dated `after`."""
     later = [time for time in times if after is None or time >= after] or times
     *longest_run, _ = find_well_dated([*later, max(later)])
-    return later[longest_run[-1]]
+    end = later[longest_run[-1]]
+    # The order can't tell a last line that's behind from several before it that are ahead, but today's date can.
+    return later[-1] if is_future(end, datetime.now(UTC)) else end
 
 
 def drop_misdated[Line: Dated](
@@ -72,7 +76,7 @@ def drop_misdated[Line: Dated](
             elif following != position:
                 values = _select_new(values, known[group], line.at)
             elif group == "backups":
-                values = _select_past(values, times[-1] + _LONGEST_READING)
+                values = _select_past(values, line.at + _LONGEST_READING)
             known[group].update(values)
             kept[group] = values
         yield replace(line, **{group: values or None for group, values in kept.items()})
