@@ -1,6 +1,7 @@
 """The chart's alerts, as promtool evaluates them."""
 
 import subprocess
+from collections import Counter
 
 import pytest
 import yaml
@@ -12,7 +13,10 @@ from tests.real.servers.programs import find_program
 
 GOOD = f'kubefolio_builds_total{{namespace="{NAME}",result="good"}}'
 FAILED = f'kubefolio_builds_total{{namespace="{NAME}",result="failed"}}'
-CLAIMS = f'kubefolio_claims_failed{{namespace="{NAME}"}}'
+CLAIM = f'kubefolio_alert{{namespace="{NAME}",kind="claim",subject="nodes"}}'
+TARGET = CLAIM.replace("nodes", "uptime")
+BACKUP = f'kubefolio_alert{{namespace="{NAME}",kind="backup",subject="shop/orders"}}'
+OLD_CLUSTER = f'kubefolio_alert{{namespace="{NAME}",kind="data",cluster="edge"}}'
 SOURCES = f'kubefolio_sources_failed{{namespace="{NAME}"}}'
 PROBLEMS = f'kubefolio_build_problems{{namespace="{NAME}"}}'
 OBSERVED = f'kubefolio_data_timestamp_seconds{{namespace="{NAME}"}}'
@@ -20,7 +24,6 @@ MAX_AGE = f'kubefolio_data_max_age_seconds{{namespace="{NAME}"}}'
 HEALTHY = {
     GOOD: "0+1x400",
     FAILED: "0x400",
-    CLAIMS: "0x400",
     SOURCES: "0x400",
     PROBLEMS: "0x400",
     OBSERVED: "0+60x400",
@@ -31,12 +34,16 @@ CASES = {
     "all is well": ({}, []),
     "one failed build among good ones": ({FAILED: "0x350 1x50"}, []),
     "only failed builds": ({GOOD: "5x400", FAILED: "0+1x400"}, ["KubefolioBuildsFail"]),
-    "a missed claim": ({CLAIMS: "0x350 1x50"}, ["KubefolioClaimMissed"]),
+    "a missed claim": ({CLAIM: "_x350 1x50"}, ["KubefolioClaimMissed"]),
+    "a claim that's met again": ({CLAIM: "1x350 stale"}, []),
+    "a second miss during the first": ({CLAIM: "1x400", TARGET: "_x350 1x50"}, ["KubefolioClaimMissed"] * 2),
+    "a failing backup": ({BACKUP: "_x350 1x50"}, ["KubefolioBackupFails"]),
+    "old data of one cluster": ({OLD_CLUSTER: "_x350 1x50"}, ["KubefolioDataOld"]),
     "a source that stays down": ({SOURCES: "0x350 1x50"}, ["KubefolioSourceFails"]),
     "a source that fails for one build": ({SOURCES: "0x384 1x16"}, []),
     "a problem that stays": ({PROBLEMS: "1x400"}, ["KubefolioBuildProblems"]),
     "old data": ({OBSERVED: "0x400"}, ["KubefolioDataOld"]),
-    "another site's claim": ({CLAIMS.replace(NAME, "other"): "1x400"}, []),
+    "another site's claim": ({CLAIM.replace(NAME, "other"): "1x400"}, []),
 }
 
 
@@ -53,7 +60,7 @@ def test_exactly_these_alerts_fire(rules, series, alerts, tmp_path):
     firing = {
         "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
         "eval_time": "400m",
-        "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1} for alert in alerts],
+        "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": n} for alert, n in Counter(alerts).items()],
     }
     samples = [{"series": name, "values": values} for name, values in (HEALTHY | series).items()]
     case = {"interval": "1m", "input_series": samples, "promql_expr_test": [firing]}
@@ -66,5 +73,5 @@ def test_exactly_these_alerts_fire(rules, series, alerts, tmp_path):
 
 
 def test_the_builder_exports_what_the_alerts_read():
-    exported = {metric.samples[0].name for metric in Metrics().registry.collect()}
-    assert {series.partition("{")[0] for series in HEALTHY} <= exported
+    exported = {metric.samples[0].name if metric.samples else metric.name for metric in Metrics().registry.collect()}
+    assert {series.partition("{")[0] for series in (*HEALTHY, CLAIM)} <= exported

@@ -39,7 +39,7 @@ def workflow(path: Path) -> dict[str, Any]:
 def test_every_action_is_pinned_by_commit_with_a_version_comment(name) -> None:
     used = re.findall(r"uses: ([^.].+)", EVERY[name])  # what begins with a dot is ours
     assert used or "uses: ./" in EVERY[name]
-    assert [one for one in used if not re.fullmatch(r"[\w.-]+/[\w.-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+", one)] == []
+    assert [one for one in used if not re.fullmatch(r"[\w.-]+/[\w./-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+", one)] == []
 
 
 def test_each_action_is_pinned_to_a_single_version() -> None:
@@ -161,6 +161,20 @@ def test_gitlab_jobs_have_valid_names_and_scripts(file):
         assert all(isinstance(line, str) for line in job["script"])
 
 
+@pytest.mark.parametrize("name", [name for name in GITLAB if "--alerts" in GITLAB[name] or "/alerts" in GITLAB[name]])
+def test_on_gitlab_a_job_of_its_own_fails_and_only_that_saves_the_memory(name):
+    jobs = yaml.safe_load(GITLAB[name])
+    (last,) = (job for job in jobs.values() if job.get("stage") == ".post")
+    (site,) = (jobs[name] for name in last["needs"])
+    assert last["rules"] == site["rules"], "GitLab refuses a pipeline in which a needed job is missing"
+    assert site["cache"]["policy"] == "pull"
+    assert last["cache"] == site["cache"] | {"policy": "push", "when": "always"}
+    (memory,) = last["cache"]["paths"]
+    folder = memory.removesuffix("/memory")
+    assert folder in site["artifacts"]["paths"]
+    assert f"cat {folder}/message; exit 1" in last["script"][0]
+
+
 def commit_script(path: Path) -> str:
     """Return the script of a pipeline before its commit."""
     loaded = workflow(path)
@@ -192,5 +206,5 @@ def test_a_pipeline_deploys_its_new_image_by_digest(path: Path, mode: str, diges
 def test_no_workflow_attaches_the_push_event_to_an_image() -> None:
     templates = (ROOT / "plugins/kubefolio/assets/deploy").glob("*.j2")
     texts = "\n".join(file.read_text("utf-8") for file in (*WORKFLOWS, *templates))
-    assert texts.count("docker/build-push-action@") == texts.count(" provenance: false") == 3
+    assert texts.count("docker/build-push-action@") == texts.count(" provenance: false") == 4
     assert "cache-to" not in texts

@@ -32,7 +32,7 @@ KEY = secrets.token_hex(32)
 AUDIT = r'"run_as_non_root": ?(true|false|null)'
 """A weak point, as a snapshot has it."""
 AFTER_INSTALLING = slice(1, None)
-ONLY_THE_IMAGE = slice(-1, None)
+ONLY_THE_IMAGE = slice(-2, -1)
 
 
 def run_steps(computer, shop, runner, steps=slice(None), key=KEY):

@@ -53,7 +53,7 @@ class Pipeline:
 
 
 def run_jobs(computer, site, shop, registry):
-    """Run the scripts of both jobs. buildah keeps a layer for each step, as a cache in CI would."""
+    """Run the scripts of all jobs. buildah keeps a layer for each step, as a cache in CI would."""
     buildah = f"""buildah() {{
       options=(--tls-verify=false)
       [ "$1" != push ] || options+=(--compression-level=1)
@@ -115,6 +115,13 @@ def test_the_image_that_the_job_committed_serves_the_site(pipeline, shop, tmp_pa
         assert b"jellyfin" in urllib3.request("GET", f"{url}/cluster/applications/media/").data
     assert not (image.root / "src").exists()
     assert list((image.root / "srv").rglob("snapshot.*")) == []
+
+
+def test_the_job_gets_the_alerts_and_the_image_does_not(pipeline, shop):
+    assert (pipeline.site / ".kubefolio-alerts/message").read_text() == ""
+    assert (pipeline.site / ".kubefolio-alerts/memory").stat().st_size
+    root = pipeline.pull(shop, "nginx").root
+    assert [path for path in (root / "alerts", *(root / "srv").rglob("*alerts*")) if path.exists()] == []
 
 
 def test_the_builder_has_the_owners_plugins_and_builds_from_a_read_only_clone(pipeline, shop):

@@ -98,7 +98,7 @@ def test_a_new_workflow_builds_in_a_clone_and_stops_at_each_private_name(site, t
     runner = SmallSite(tmp_path / "runner")
     for variable in ("XDG_DATA_HOME", "XDG_CACHE_HOME"):
         monkeypatch.setenv(variable, str(runner.folder / ".home"))
-    *_, step, upload, _ = yaml.safe_load(site.read(".github/workflows/site.yml"))["jobs"]["site"]["steps"]
+    *_, step, upload, _, _, _ = yaml.safe_load(site.read(".github/workflows/site.yml"))["jobs"]["site"]["steps"]
     assert step["env"][VARIABLE] == "${{ secrets.KUBEFOLIO_ALIAS_KEY }}"
     assert upload["with"]["include-hidden-files"]
     build = step["run"].split()[1:]

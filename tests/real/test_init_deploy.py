@@ -208,7 +208,7 @@ def test_a_github_pages_site_works_in_a_subfolder(
     site, url = tmp_path / "portfolio", f"http://localhost:{(port := free_port())}/portfolio"
     computer.run(site, "kubefolio", "snapshot", "--from", "../home.json")
     (job,) = yaml.safe_load((site / ".github/workflows/site.yml").read_text())["jobs"].values()
-    install, build = (one["run"] for one in job["steps"] if "run" in one)
+    install, build, _ = (one["run"] for one in job["steps"] if "run" in one)
     assert install == "pip install -r requirements.txt"  # as the test above
     computer.run(site, *build.split(), SITE_URL=f"{url}/")
     (tmp_path / "www").mkdir()

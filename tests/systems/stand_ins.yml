@@ -27,6 +27,13 @@ actions/deploy-pages:
   run: |
     mv "$FORGE/artifact" "$FORGE/pages"
     echo "page_url=$PAGES_URL/" >>"$GITHUB_OUTPUT"
+actions/cache/restore:
+  inputs: {path: "", key: "", restore-keys: ""}
+  run: |
+    [ ! -e "$FORGE/cache" ] || install -D "$FORGE/cache" "$INPUT_PATH"
+actions/cache/save:
+  inputs: {path: "", key: ""}
+  run: cp "$INPUT_PATH" "$FORGE/cache"
 docker/setup-qemu-action:
   inputs: {platforms: ""}
   run: "true"
@@ -36,11 +43,13 @@ docker/login-action:
   inputs: {registry: "", username: "", password: ""}
   run: buildah login --username "$INPUT_USERNAME" --password-stdin "$INPUT_REGISTRY" <<<"$INPUT_PASSWORD"
 docker/build-push-action:
-  inputs: {context: "", file: "", build-args: "", secrets: "", platforms: "", push: "false", provenance: "", tags: ""}
+  inputs: {context: "", file: "", build-args: "", secrets: "", platforms: "", push: "false", provenance: "", tags: "", target: "", outputs: ""}
   outputs: [digest]
   run: |
     export SECRET="${INPUT_SECRETS#*=}"
-    buildah bud --file "$INPUT_FILE" ${SECRET:+--secret "id=${INPUT_SECRETS%%=*},env=SECRET"} ${INPUT_BUILD_ARGS:+--build-arg "$INPUT_BUILD_ARGS"} --tag "$INPUT_TAGS" "$INPUT_CONTEXT"
+    options=(${INPUT_TAGS:+--tag "$INPUT_TAGS"} ${INPUT_TARGET:+--target "$INPUT_TARGET" --output "$INPUT_OUTPUTS"})
+    for argument in $INPUT_BUILD_ARGS; do options+=(--build-arg "$argument"); done
+    buildah bud --file "$INPUT_FILE" ${SECRET:+--secret "id=${INPUT_SECRETS%%=*},env=SECRET"} "${options[@]}" "$INPUT_CONTEXT"
     [ "$INPUT_PUSH" = true ] || exit 0
     buildah push --digestfile "$RUNNER_TEMP/digest" "$INPUT_TAGS"
     echo "digest=$(cat "$RUNNER_TEMP/digest")" >>"$GITHUB_OUTPUT"

@@ -32,7 +32,12 @@ spec:
     - name: {{ .Release.Name }}
       rules:
         - alert: KubefolioDataOld
-          expr: max by (namespace) (time() - kubefolio_data_timestamp_seconds{namespace="{{ .Release.Namespace }}"} - kubefolio_data_max_age_seconds) > 0
+          # The clock also tells while no build succeeds.
+          expr: |
+            max by (namespace) (
+              kubefolio_alert{kind="data",namespace="{{ .Release.Namespace }}"}
+              or time() - kubefolio_data_timestamp_seconds{namespace="{{ .Release.Namespace }}"} - kubefolio_data_max_age_seconds
+            ) > 0
           for: 15m
           labels:
             severity: warning
@@ -51,13 +56,21 @@ spec:
             summary: Builds of the site fail, and none has succeeded in the last two hours.
             description: {{ $log }}
         - alert: KubefolioClaimMissed
-          expr: max by (namespace) (kubefolio_claims_failed{namespace="{{ .Release.Namespace }}"}) > 0
+          expr: max by (namespace, subject) (kubefolio_alert{kind="claim",namespace="{{ .Release.Namespace }}"})
           for: 30m
           labels:
             severity: warning
           annotations:
-            summary: The site shows a claim or a result that isn't met.
-            description: {{ $log }}
+            summary: The site shows a claim, a target or a result that isn't met.
+            description: "Repair the cause, or change {{ `{{ $labels.subject }}` }}. The site's Evidence page has its value."
+        - alert: KubefolioBackupFails
+          expr: max by (namespace, cluster, subject) (kubefolio_alert{kind="backup",namespace="{{ .Release.Namespace }}"})
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: A backup fails or is late.
+            description: "It's about {{ `{{ $labels.subject }}` }}. To see why, run 'kubefolio serve', and open the Checks page."
         - alert: KubefolioBuildProblems
           expr: max by (namespace) (kubefolio_build_problems{namespace="{{ .Release.Namespace }}"}) > 0
           for: 6h

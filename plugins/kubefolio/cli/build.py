@@ -13,6 +13,7 @@ from pathlib import Path
 import click
 import msgspec
 
+from kubefolio.cli.alerts import refuse_published_alerts, write_ci_alerts, write_pod_alerts
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import open_site
@@ -75,6 +76,12 @@ def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None)
     help="Stop at a missed claim, a failed source or a broken link. The default, except with --every.",
 )
 @click.option("--unattended", is_flag=True, help="For CI: publish despite a missed claim or a broken link.")
+@click.option(
+    "--alerts",
+    metavar="DIR",
+    type=click.Path(path_type=Path),
+    help="For CI: write what's newly wrong to DIR/message, and remember it in DIR/memory.",
+)
 @click.option("--accept-loss", is_flag=True, help="Build even if data on the old site can't be read any more.")
 @click.option("--in-loop", is_flag=True, hidden=True, help="This is one of the builds of --every.")
 @click.pass_context
@@ -87,6 +94,7 @@ def build_command(
     *,
     strict: bool | None = None,
     unattended: bool = False,
+    alerts: Path | None = None,
     accept_loss: bool = False,
     site_dir: str = "",
     in_loop: bool = False,
@@ -94,6 +102,8 @@ def build_command(
     """Build the public site in site/ and scan it for private data. If anything fails, the old site stays."""
     if site_dir and (into or markdown):
         raise click.UsageError("-d, --into and --markdown each name a folder to write to. Choose one")
+    if alerts and (every or markdown):
+        raise click.UsageError("--alerts is for one whole build, so it can't go with --every or --markdown")
     if into:
         into = into.absolute()
     if every:
@@ -113,7 +123,8 @@ def build_command(
         if in_loop:
             _refuse_unasked_private_site()
         policy = _choose_policy(strict=strict, unattended=unattended)
-        show([_build(into, replace(policy, accepts_loss=accept_loss, site_dir=site_dir))])
+        policy = replace(policy, accepts_loss=accept_loss, site_dir=site_dir)
+        show([_build(into, policy, alerts, in_loop=in_loop)])
 
 
 def _choose_policy(*, strict: bool | None, unattended: bool) -> Policy:
@@ -187,14 +198,20 @@ def _read_chart_policy() -> dict[str, list[str]]:
         return {}
 
 
-def _build(into: Path | None, policy: Policy) -> ResultLine:
+def _build(into: Path | None, policy: Policy, alerts: Path | None, *, in_loop: bool) -> ResultLine:
     """Build with the site's engine, scan every file, and publish: for nginx in `into`, else in the site's folder."""
     need_site()
     project = load_project(CONFIG)
     folder = Path(policy.site_dir) if policy.site_dir else project.output_dir
+    if alerts:
+        refuse_published_alerts(alerts, project, into or folder)
     build = Build(policy)
     with _saying_that_it_stopped(build):
         warnings, pages = _build_for_nginx(project, build, into) if into else _build_in_folder(project, build, folder)
+    if alerts:
+        write_ci_alerts(build, alerts)
+    if into and in_loop:
+        write_pod_alerts(build, into)
 
     show([ResultLine("warning", warning) for warning in warnings], err=True)
     if build.left_out.private:

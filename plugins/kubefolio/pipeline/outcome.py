@@ -9,6 +9,7 @@ from kubefolio.collect.reading.losses import list_readable_kinds, lists_nothing
 from kubefolio.facts.factset import FactSet, cluster_of, readings
 from kubefolio.facts.merge import seen
 from kubefolio.facts.problems import is_failure
+from kubefolio.pipeline.alerts import is_missed
 from kubefolio.pipeline.build import Build
 from kubefolio.privacy.audit import withhold_audit
 from kubefolio.publish.record import BuildRecord
@@ -21,11 +22,10 @@ def sum_up(build: Build) -> BuildRecord:
     shown = {
         cluster.name: cluster.facts if build.site.shows_audit else withhold_audit(cluster.facts) for cluster in clusters
     }
-    missed = [verdict for verdict in build.prose.verdicts.values() if verdict.outcome == "fails"]
     return BuildRecord(
         # Without queries: the owner names them, and the gate doesn't scan the record.
         readable={name: list_readable_kinds(facts) for name, facts in shown.items()},
-        claims_failed=sum(verdict.stops or verdict.claim.is_result for verdict in missed),
+        claims_failed=sum(map(is_missed, build.prose.verdicts.values())),
         sources_failed=sum(len(_find_failed_sources(cluster.facts)) for cluster in clusters),
         problems=_count_problems(build.log.reported, build.policy),
         warnings=sum(problem.is_counted for problem in build.log.list_warnings()),

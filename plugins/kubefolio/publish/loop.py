@@ -16,6 +16,7 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, start_http_serv
 
 from kubefolio.collect.reading.last_data import find_volume
 from kubefolio.config.overrides import export_overrides
+from kubefolio.publish.alerts import Topic, read_of_pod
 from kubefolio.publish.kept_site import keep_site, restore_site, withdraw_restored_site
 from kubefolio.publish.memory import OWN_CGROUP, wait_within_limit
 from kubefolio.publish.record import read_record
@@ -55,7 +56,8 @@ class Metrics:
         self._success = self._gauge("last_success_timestamp_seconds", "When the last good build ended.")
         self._oldest = self._gauge("data_timestamp_seconds", "When the oldest fact that is served was observed.")
         self._max_age = self._gauge("data_max_age_seconds", "The age from which facts count as old.")
-        self._claims = self._gauge("claims_failed", "Missed results, and missed claims without severity: warn.")
+        self._claims = self._gauge("claims_failed", "Missed targets and results, and claims without severity: warn.")
+        self._alerts = Gauge("kubefolio_alert", "What needs the owner now.", Topic._fields, registry=self.registry)
         self._sources = self._gauge("sources_failed", "Sources of the site that failed, as a whole or in part.")
         self._problems = self._gauge("build_problems", "Problems of the site that need its owner.")
         self._warnings = self._gauge("build_warnings", "Warnings in the log of the site's build, problems included.")
@@ -72,6 +74,9 @@ class Metrics:
             self._success.set_to_current_time()
         record = read_record(site.parent)
         self._claims.set(record.claims_failed)
+        self._alerts.clear()
+        for topic in read_of_pod(site.parent):
+            self._alerts.labels(*topic).set(1)
         self._sources.set(record.sources_failed)
         self._problems.set(record.problems)
         self._warnings.set(record.warnings)

@@ -92,5 +92,5 @@ def follow_advice(folder, printed):
             last_stage = "FROM" + file.read_text().rpartition("FROM")[2]
             copy = lines.replace("/usr/share/nginx/html", "/var/www/notes")
             file.write_text(re.sub(r"COPY --from.*\n", copy, last_stage))
-        elif "at the end" in sentence:
+        elif "at the end" in sentence or "end the job with" in sentence:
             file.write_text(file.read_text() + lines)

@@ -22,7 +22,8 @@ KEY = "KUBEFOLIO_ALIAS_KEY"
 SECRET = "${{ secrets.KUBEFOLIO_ALIAS_KEY }}"
 INSTALL = ["pip install -r requirements.txt", "pip install -r vendor/requirements.txt"]
 MOUNT = "RUN --mount=type=secret,id=alias-key,mode=0444"
-BUILD = "kubefolio build --from snapshot.age --unattended"
+BUILD = "kubefolio build --from snapshot.age --unattended --alerts .kubefolio-alerts"
+TELL = "if [ -s .kubefolio-alerts/message ]; then cat .kubefolio-alerts/message; exit 1; fi"
 SETTINGS = Settings(history="history.jsonl")
 
 
@@ -67,12 +68,14 @@ def write_steps(steps, on="push"):
 
 def test_the_workflow_builds_the_site_and_only_that_step_gets_the_key(follow):
     follow()
-    checkout, python, install, build, image = load(WORKFLOW)["jobs"]["publish"]["steps"]
+    checkout, python, install, restore, build, image, save, tell = load(WORKFLOW)["jobs"]["publish"]["steps"]
     assert checkout["with"] == {"fetch-depth": 0}
     assert python["with"] == {"python-version": "3.15"}
     assert install == {"run": "\n".join(INSTALL) + "\n"}
     assert build == {"run": BUILD, "env": {KEY: SECRET, "KUBEFOLIO_EDITION": "public"}}
     assert list(image) == ["run"]
+    assert save["with"].items() < restore["with"].items()
+    assert tell["run"] == TELL
     assert Path("Dockerfile").read_text().endswith("COPY site/kubefolio-public.txt site/ /var/www/notes/\n")
     assert Path(".dockerignore").read_text().endswith("site\n!site\n")
 
@@ -119,6 +122,16 @@ def test_a_job_that_runs_for_pull_requests_skips_forks(print_recipe):
     assert "+     if: github.actor != 'dependabot[bot]' && !github.event.pull_request.head.repo.fork" in print_recipe()
 
 
+def test_a_workflow_that_publishes_in_a_later_job_gets_a_job_for_its_alerts(print_recipe):
+    write_steps("run: docker build .", on="[push, pull_request]")
+    append(WORKFLOW, " deploy:\n  needs: a\n  steps:\n  - run: ./deploy\n")
+    (upload,), jobs = map(yaml.safe_load, list(read_recipe(print_recipe()).values())[-2:])
+    download, _, tell = jobs["alerts"]["steps"]
+    assert (jobs["alerts"]["needs"], jobs["alerts"]["if"]) == ("deploy", "github.event_name != 'pull_request'")
+    assert download["with"].items() < upload["with"].items()
+    assert tell["run"] == TELL
+
+
 def test_a_job_on_gitlab_hands_the_site_to_the_next(print_recipe):
     WORKFLOW.unlink()
     git("remote", "set-url", "origin", "https://gitlab.com/me/notes")
@@ -126,9 +139,12 @@ def test_a_job_on_gitlab_hands_the_site_to_the_next(print_recipe):
     add_collector()
     printed = print_recipe()
     job, needs = map(yaml.safe_load, list(read_recipe(printed).values())[:2])
-    assert needs == {"needs": list(job)}
+    assert needs == {"needs": ["build-site"]}
+    alerts = job["build-site-alerts"]
+    assert (alerts["stage"], alerts["dependencies"], alerts["script"]) == (".post", ["build-site"], [TELL])
+    assert "needs" not in alerts, "it waits for the owner's job that publishes"
     assert job["build-site"]["variables"] == {"GIT_DEPTH": "0"}
-    assert job["build-site"]["artifacts"]["paths"] == ["site"]
+    assert job["build-site"]["artifacts"]["paths"] == ["site", ".kubefolio-alerts"]
     installs = [f"(unset {KEY}; {command})" for command in INSTALL]
     assert job["build-site"]["script"] == [*installs, f"KUBEFOLIO_EDITION=public {BUILD}"]
     assert "Pipeline schedules" in printed
@@ -138,7 +154,8 @@ def test_a_job_on_gitlab_hands_the_site_to_the_next(print_recipe):
 def test_another_ci_gets_plain_commands(print_recipe):
     WORKFLOW.unlink()
     Path(".woodpecker.yml").write_text("steps: {image: {image: woodpeckerci/plugin-docker-buildx}}\n")
-    commands, *_ = read_recipe(print_recipe()).values()
+    commands, *_, last = read_recipe(print_recipe()).values()
+    assert last == f"{TELL}\n"
     assert commands.splitlines() == [*INSTALL, f"KUBEFOLIO_EDITION=public {BUILD}"]
 
 
@@ -146,7 +163,7 @@ def test_gh_deploy_gives_way_to_a_push_of_the_finished_site(print_recipe):
     Path("Dockerfile").write_text("FROM golang\nCOPY website/ /src\n")  # a program's
     append(Path("mkdocs.yml"), "remote_branch: pages\n")
     write_steps("run: uv run mkdocs gh-deploy --force")
-    _, push = read_recipe(print_recipe()).values()
+    _, push, _ = read_recipe(print_recipe()).values()
     assert yaml.safe_load(push) == [{"run": "ghp-import --no-jekyll --push --force --branch pages site"}]
 
 
@@ -233,8 +250,8 @@ def test_the_paths_of_a_site_in_a_subfolder_begin_at_the_root(print_recipe):
     for name in (".git", ".github", "Dockerfile", ".dockerignore"):
         Path(name).rename(f"../{name}")
     Path("../Dockerfile").write_text("FROM python:3.13\nCOPY notes/ .\nRUN mkdocs build\n")
-    steps, copy, ignore = read_recipe(print_recipe()).values()
-    assert [step["working-directory"] for step in yaml.safe_load(steps) if "run" in step] == ["notes", "notes"]
+    steps, copy, ignore, last_steps = read_recipe(print_recipe()).values()
+    assert [step["working-directory"] for step in yaml.safe_load(steps + last_steps) if "run" in step] == ["notes"] * 3
     assert copy.startswith("COPY notes/site/kubefolio-public.txt notes/site/ ")
     assert ignore == "!notes/site\n"
 

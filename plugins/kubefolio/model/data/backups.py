@@ -381,6 +381,11 @@ class Backups:
         run = self._archiving_failures.get((claim.namespace, claim.name))
         return run.ended_at if run else None
 
+    def list_newest_runs(self) -> list[BackupRun]:
+        """Return the last run of each series, such as a schedule's."""
+        last_runs = {run.by: run for run in reversed(self._runs) if run.by}
+        return list(last_runs.values())
+
     def has_saved_anything(self, tool: str) -> bool:
         """Return whether a backup run of a tool has completed, at least in part."""
         return any(run.tool == tool and (run.is_complete or run.is_partial) for run in self._runs)

@@ -80,6 +80,7 @@ def _describe_site(
         "builder_dockerfile": layout.find_builder_dockerfile(),
         "site_dockerfile": layout.find_site_dockerfile(),
         "build": name_build(settings, snapshot),
+        "alerts_folder": ".kubefolio-alerts",
         "snapshots": list_snapshots(settings, snapshot),
         "needs_key": needs_key(settings, snapshot),
         "site_dir": find_site_dir(),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.cli.deploy.writers.own_build import (
@@ -18,9 +19,10 @@ from kubefolio.cli.deploy.writers.own_build import (
 from kubefolio.cli.deploy.writers.pipelines import find_site_dir, render_own_steps
 from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
-from kubefolio.config.mkdocs_yml import read_config
+from kubefolio.config.mkdocs_yml import read_config, read_config_file
 from kubefolio.config.settings import Settings
 from kubefolio.publish.seal import SEAL
+from kubefolio.support.errors import KubefolioError
 from kubefolio.support.frozen import frozen
 
 _BUILDS_IMAGE = re.compile(r"docker|buildah|podman|kaniko|nerdctl|buildctl")
@@ -53,6 +55,7 @@ def render_recipe(repository: SiteRepository, settings: Settings, *, with_steps:
         with_schedule=with_schedule,
         pipeline=only_pipeline.as_posix() if only_pipeline else "",
         is_other_ci=only_pipeline and not repository.is_gitlab and only_pipeline.parent.name != "workflows",
+        last_of_jobs=_name_last_of_jobs(only_pipeline) if only_pipeline else "",
         runs_for_forks=any("pull_request" in read_code(file) for file in pipelines),
         filters_paths=any(_PATH_FILTER.search(read_code(file)) for file in pipelines),
         job=f"build-{repository.slug}-site" if repository.slug else "build-site",
@@ -73,6 +76,15 @@ def list_site_pipelines(repository: SiteRepository) -> list[Path]:
     building_image = [file for file in pipelines if _BUILDS_IMAGE.search(read_code(file))]
     has_image = list_site_images(repository, find_site_dir())
     return list(filter(runs_kubefolio, pipelines)) or (building_image if has_image else []) or building_site
+
+
+def _name_last_of_jobs(workflow: Path) -> str:
+    """Return the last job of a GitHub workflow that has several; otherwise nothing."""
+    with suppress(KubefolioError):  # another CI's file needn't be YAML
+        jobs = read_config_file(workflow).get("jobs")
+        if isinstance(jobs, dict) and len(jobs) > 1:
+            return str(list(jobs)[-1])
+    return ""
 
 
 def _describe_image(dockerfile: Path, site_dir: str, repository: SiteRepository) -> _Image:
