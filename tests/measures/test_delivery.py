@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime, timedelta
 from math import inf
 from pathlib import Path
@@ -27,6 +28,7 @@ from kubefolio.measures.availability import OBJECTIVES
 from kubefolio.measures.base import take
 from kubefolio.measures.delivery import build_measures
 from kubefolio.sources.gitops.files.settings import GitopsSettings
+from kubefolio.support.files import package_path
 from tests.model.manifests import thing
 from tests.scenarios.objects import U, found
 from tests.sources.gitops.conftest import GitFolder
@@ -34,6 +36,7 @@ from tests.sources.gitops.conftest import GitFolder
 EXAMPLE = read_example()
 """Everything was down on 8 November from 03:10 to 03:40."""
 COVERS = "not counting rollbacks or hotfixes, only failed rollouts and outages right after one"
+PIPELINE = re.search(r"user.email=(\S+)", package_path("assets/deploy/ci.sh.j2").read_text())[1]
 SHOP = """\
 apiVersion: argoproj.io/v1alpha1
 kind: Application
@@ -70,13 +73,15 @@ def test_commits_deployments_and_outages_give_the_four_metrics(tmp_path: Path) -
     repository.commit(files, "Open the shop", "2026-09-01T12:00:00Z")
     for number, date in enumerate(("2026-11-08T03:01:00Z", "2026-11-12T09:00:00Z", "2026-11-21T10:00:00Z")):
         repository.commit({"shop/page.yaml": f"{files['shop/page.yaml']}data: {{n: '{number}'}}\n"}, "Change it", date)
+    repository.commit({"shop/tag.txt": "site-7"}, "Deploy site-7 [skip ci]", "2026-11-13T01:00:00Z")
+    repository.git("commit", "--amend", "--no-edit", f"--author=kubefolio <{PIPELINE}>", date="2026-11-13T01:00:00Z")
     read = read_live(
         Settings(sources=SourcesSettings(gitops=GitopsSettings(url=str(repository.root)))), at(22, "12:00")
     )
     facts = deployed(at(1, "12:00"), at(8, "03:05"), at(12, "09:20"), at(13, "08:00"))
     assert metrics(msgspec.structs.replace(facts, history=read.history)) == {
         "deployments": "4",
-        "lead_time": "12\u00a0min for the 2 commits observed",  # 4 and 20 minutes; the last commit changed nothing
+        "lead_time": "12\u00a0min for the 2 commits observed",  # 4 and 20 minutes; the owner's last changed nothing
         "failure_rate": f"25% {COVERS}",
         "recovery_time": "30\u00a0min",
     }

@@ -102,6 +102,8 @@ class GitopsApplication(msgspec.Struct, frozen=True):
     """The Secrets in `postBuild.substituteFrom` that aren't optional."""
     is_unhydrated: Public[bool] = False
     """Whether Argo CD's source hydrator has failed to render the newest commit, or is still at it."""
+    is_site: Public[bool] = False
+    """Whether it deploys this site or its collector, whose refreshes aren't the owner's deployments."""
 
     @property
     def is_local(self) -> bool:

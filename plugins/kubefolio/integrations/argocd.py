@@ -401,6 +401,7 @@ INTEGRATION = Integration(
             ignores_fields=convert(bool, "spec.ignoreDifferences", types=[list[_IgnoredWire]]),
             decryption_secret=constant(""),
             variable_secrets=constant(()),
+            is_site=constant(value=False),
             ignores_images=convert(_ignores_images, "spec.ignoreDifferences"),
             is_unhydrated=convert(
                 _is_unhydrated, "spec.sourceHydrator.drySource", "status.sourceHydrator.currentOperation.phase"

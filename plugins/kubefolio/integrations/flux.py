@@ -435,6 +435,7 @@ FLUX: dict[str, str | Conversion] = {
     "ignores_images": constant(NOT_RECORDED),
     "ignores_fields": constant(NOT_RECORDED),
     "is_unhydrated": constant(value=False),
+    "is_site": constant(value=False),
     "last_sync": convert(_read_last_sync, "status.conditions"),
     "health": convert(health, "status.conditions", "spec.suspend"),
     "sync_wave": constant(0),

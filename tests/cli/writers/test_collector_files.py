@@ -73,6 +73,8 @@ def test_argo_cd_gets_a_cron_job_whose_image_ci_builds(start, way, host, folder)
     assert find_way() == way
     root = Path(git("rev-parse", "--show-toplevel"))
     application, project, namespace = yaml.safe_load_all(APPLICATION.read_text())
+    releases = [next(yaml.safe_load_all(file.read_text())) for file in Path("deploy").rglob("application.yaml")]
+    assert {release["metadata"]["name"] for release in releases} <= set(load(Path("public.yml"))["deployment"])
     source = application["spec"]["source"]
     assert application["metadata"]["namespace"] == "gitops"
     assert project["spec"]["destinations"][0]["namespace"] == namespace["metadata"]["name"] == "notes-collector"

@@ -238,6 +238,8 @@ def _list_versions(page_data: PageData, last: State | None) -> tuple[Values | No
     for application, suffix in copies:
         users[f"{_name_software(application)}{suffix}"].append(f"{application.name}{suffix}")
     for application, suffix in copies:
+        if application.is_site:  # each refresh of the site has a new tag, and is no upgrade
+            continue
         software = _name_software(application)
         is_only_user = len(users[f"{software}{suffix}"]) == 1
         name = software if is_only_user else application.name

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from kubefolio.collect.options import Statements
 from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
+from kubefolio.collect.stated.site_applications import mark_site_applications
 from kubefolio.collect.stated.stated_applications import state_applications
 from kubefolio.collect.stated.stated_dependencies import state_dependencies
 from kubefolio.collect.stated.stated_exposure import add_exposure
@@ -31,6 +32,7 @@ def add_statements(
     `may_be_old`, an unknown name there is no mistake, since the application may be newer than the facts.
     The aliases in `exposure` may also mean the names in `earlier` facts, which stand in for failed readings.
     """
+    facts = mark_site_applications(facts, stated.decisions.deployment)
     facts = state_applications(facts, stated.applications, report, name_filter, stated.cluster_names)
     try:
         facts = add_exposure(facts, stated, earlier)

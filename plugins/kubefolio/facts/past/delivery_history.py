@@ -97,7 +97,7 @@ def _find_last_change(application: GitopsApplication) -> datetime | None:
 
 
 def record_deployments(facts: FactSet, applications: Sequence[GitopsApplication], recorded: Values | None) -> Values:
-    """Return what was recorded, with what these applications list now. Nothing is taken out."""
+    """Return what was recorded, with what these applications list now, except the site's own. Nothing is taken out."""
     record = dict(recorded or {})
     now = facts.observed_at
     if now is None:
@@ -106,6 +106,8 @@ def record_deployments(facts: FactSet, applications: Sequence[GitopsApplication]
     counts = Counter[str]()
     forgotten = _read(record.get("forgotten"))
     for application in applications:
+        if application.is_site:
+            continue
         of_application = commit_times.get((application.kind, application.name), [])
         for key, count in _count_events(application, of_application, record, now - WINDOW):
             counts[key] += count

@@ -124,7 +124,7 @@ def _list_deliveries(page_data: PageData, outages: Outages, day: date) -> Iterat
     start = outages[0][1].start if outages else _midnight(day)
     end = max((outage.end for _, outage in outages), default=start + timedelta(days=1))
     applications_by_step = defaultdict[tuple[datetime, str, str], list[str]](list)
-    for application in page_data.with_apart:
+    for application in page_data.without_site:
         for at, revision, source in _list_steps(application):
             if start - BEFORE <= at < end:
                 applications_by_step[at, shorten(revision), source].append(application.short_name)

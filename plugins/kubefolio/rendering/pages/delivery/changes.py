@@ -84,7 +84,7 @@ def describe_latest(page_data: PageData) -> Latest:
 
 
 def _list_deployments(page_data: PageData) -> Iterator[_Event]:
-    for application in page_data.with_apart:
+    for application in page_data.without_site:
         if application.gitops and application.gitops.history:
             last = application.gitops.history[-1]
             if last.at:
@@ -95,7 +95,7 @@ def _list_deployments(page_data: PageData) -> Iterator[_Event]:
 
 
 def _list_workload_changes(page_data: PageData) -> Iterator[_Event]:
-    for application in page_data.with_apart:
+    for application in page_data.without_site:
         for workload in application.workloads:
             if workload.last_change and not workload.owner and not workload.tracking.made_by:
                 yield _Event(workload.last_change.at, workload.name, workload.last_change.manager)

@@ -19,9 +19,11 @@ from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStar
 
 FIELD = "\x1f"
 RECORD = "\x1e"
-FORMAT = f"--format={RECORD}%H{FIELD}%P{FIELD}%ct{FIELD}%s{FIELD}"
+FORMAT = f"--format={RECORD}%H{FIELD}%P{FIELD}%ct{FIELD}%ae{FIELD}%s{FIELD}"
 MAX_SUBJECT = 200
 LAST_COMMITS = 5
+_PIPELINE = "kubefolio@localhost"
+"""The author of the commits with which the site's pipeline deploys each new image of the site."""
 
 
 class CommitChange(NamedTuple):
@@ -97,10 +99,13 @@ def _count_by_month(times: list[datetime]) -> tuple[MonthlyChanges, ...]:
 
 
 def read_log(store: Path, commit: str) -> Iterator[CommitChange]:
+    """Yield the owner's commits, newest first. Those of the site's own pipeline are no changes of theirs."""
     options = ["--name-only", "--no-renames", "-z", f"--max-count={git.MAX_COMMITS}"]
     printed = git.run(store, ["log", FORMAT, *options, commit, "--"])
     for record in printed.decode(errors="replace").split(RECORD)[1:]:
-        commit_id, parents, seconds, subject, rest = record.split(FIELD, 4)
+        commit_id, parents, seconds, author, subject, rest = record.split(FIELD, 5)
+        if author == _PIPELINE:
+            continue
         with suppress(ValueError, OverflowError, OSError):  # a time that can't be
             at = datetime.fromtimestamp(int(seconds), UTC)
             paths = tuple(path for path in rest.strip("\0\n").split("\0") if path)

@@ -14,7 +14,7 @@ from kubefolio.sources.gitops.files.log_cache import NO_CACHE, LogCache, LogStar
 
 _EARLIEST = datetime(2015, 1, 1, tzinfo=UTC)
 """Kubernetes had no users before, so an earlier commit was dated by a wrong clock."""
-_BOT = re.compile(r"\bbot\b|dependabot|renovate|^flux|^weave flux|github[- ]actions|gitlab[- ]ci|argo-?cd")
+_BOT = re.compile(r"\bbot\b|dependabot|renovate|^flux|^weave flux|github[- ]actions|gitlab[- ]ci|argo-?cd|^kubefolio$")
 _LOGIN = re.compile(r"(?:\d+[+-])?(.+)@users\.noreply\..+")
 """The address that a code host gives to an edit in the browser, like `1042+samd@users.noreply.github.com`."""
 _RECENT_COMMITS = 9
