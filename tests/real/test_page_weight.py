@@ -27,9 +27,6 @@ LIST_LATE_FONTS = """async () => {
   const preloaded = [...document.querySelectorAll("link[as=font]")].map(link => link.href);
   return fonts.map(font => font.name).filter(url => !preloaded.includes(url));
 }"""
-COUNT_AGES_AT_FIRST_PAINT = (
-    """requestAnimationFrame(() => { window.ages = document.querySelectorAll(".is-aged").length })"""
-)
 
 
 @pytest.fixture(scope="module")
@@ -63,19 +60,6 @@ def test_every_font_of_a_page_is_preloaded(origin, browser):
             if fonts := page.evaluate(LIST_LATE_FONTS):
                 late[kind] = fonts
     assert late == {}
-
-
-def test_the_age_of_the_facts_is_in_the_first_paint_however_late_the_script_comes(origin, browser):
-    def delay(route):
-        page.wait_for_timeout(500)
-        route.continue_()
-
-    with browser.page() as page:
-        page.route("**/kubefolio.*.js", delay)
-        page.add_init_script(COUNT_AGES_AT_FIRST_PAINT)
-        page.goto(f"{origin}/applications/")
-        page.locator("h1").hover()  # waits for a frame
-        assert page.evaluate("window.ages") > 0
 
 
 def test_lighthouse_measures_every_kind_of_page():

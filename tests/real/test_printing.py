@@ -67,3 +67,17 @@ def test_a_page_says_its_age_once_and_by_the_readers_clock(old_site, serve_site,
         page.clock.set_fixed_time(since + timedelta(days=900, hours=12))
         page.reload()
         assert re.findall(r"\d+ days (?:old|ago)", page.inner_text("main")) == ["900 days old"]
+
+
+def test_the_age_is_in_the_first_paint_however_late_the_script_comes(old_site, serve_site, browser):
+    def delay(route):
+        page.wait_for_timeout(500)
+        route.continue_()
+
+    with browser.page() as page:
+        page.route("**/kubefolio*.js*", delay)
+        page.add_init_script("Date.now = () => new Date('2126-11-23').getTime()")
+        page.add_init_script("requestAnimationFrame(() => { window.painted = document.body.innerText })")
+        page.goto(f"{serve_site(old_site).url}/applications/")
+        page.locator("h1").hover()  # waits for a frame
+        assert re.search(r"This data is 36,5\d\d days old", page.evaluate("window.painted"))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any, Protocol
@@ -182,14 +183,22 @@ def _draw(build: BuildSoFar, portfolio: Portfolio, view: str, applications: str 
     return diagram + build.reference.render_unknown(names) if names else diagram
 
 
-def list_variables(build: BuildSoFar, page: Callable[[], str]) -> dict[str, object]:
-    """Return the variables of hand-written pages; `page` returns the address of the current one."""
-    return list_facts(build.measured, page) | {WITHHELD_VARIABLE: lambda path: path in build.left_out.withheld}
+def list_variables(build: BuildSoFar, page: Callable[[], str], path: Callable[[], str]) -> dict[str, object]:
+    """Return the variables of hand-written pages; `page` returns the address of the current one, `path` its path."""
+
+    def note_page() -> None:
+        with suppress(AttributeError):  # the owner's code may read the facts before there is a page
+            build.prose.with_facts.add(path())
+
+    facts = list_facts(build.measured, page, note_page)
+    return facts | {WITHHELD_VARIABLE: lambda file: file in build.left_out.withheld}
 
 
-def list_facts(measured: MeasuredSite, page: Callable[[], str]) -> dict[str, object]:
+def list_facts(
+    measured: MeasuredSite, page: Callable[[], str], on_read: Callable[[], object] = lambda: None
+) -> dict[str, object]:
     """Return those of the variables that have the clusters' facts, in the site's language."""
-    facts = {cluster.name: wrap_facts(cluster, measured.site, page) for cluster in measured.edition.clusters}
+    facts = {cluster.name: wrap_facts(cluster, measured.site, page, on_read) for cluster in measured.edition.clusters}
     # The only cluster of a site has no name.
     variables: dict[str, object] = {"facts": facts[""]} if "" in facts else {"clusters": facts}
     return variables | {LANGUAGE_VARIABLE: measured.site.language}

@@ -19,8 +19,9 @@ _OF_THEME = re.compile(
     r"kf-in kf-(?:sub|up|about-page)|kf-tree|kf-toc|kf-extended|kf-post|kf-pages"
     r'|md-content__button|md-tags|md-source-file|md-feedback|md-post|md-pagination)[ "])[^>]*>'
     r'|<(p) class="kf-when">'
+    r'|<(aside)(?=[^<>]*\bclass="kf-notice")[^<>]*\shidden\b[^<>]*>'
 )
-"""What themes add within that place: menus, buttons, tags, dates, and a blog's list of posts."""
+"""What themes add within that place: menus, buttons, tags, dates, and a blog's list of posts. Also a hidden notice."""
 _PROSE = re.compile(r'<div class="kf-in kf-read">\s*<article class="kf-prose">(.*)</article>\s*</div>', re.DOTALL)
 _ADDED_TITLE = re.compile(r'\A<h1(?: id="__skip")?>.*?</h1>', re.DOTALL)
 """For a page without a heading. One that Markdown makes has an ID of its own."""
@@ -59,7 +60,7 @@ def _remove_parts_of_theme(content: str) -> str:
     position = 0
     while part := _OF_THEME.search(content, position):
         kept.append(content[position : part.start()])
-        _, position = _find_end(content, part[1] or part[2], part.end())
+        _, position = _find_end(content, part[1] or part[2] or part[3], part.end())
     return "".join(kept) + content[position:]
 
 

@@ -319,9 +319,9 @@ class Build:
         """
         return macros.list_macros(self, page, path)
 
-    def list_variables(self, page: Callable[[], str]) -> dict[str, object]:
-        """Return the variables of the owner's pages, such as `facts`. `page` returns the current page's address."""
-        return macros.list_variables(self, page)
+    def list_variables(self, page: Callable[[], str], path: Callable[[], str]) -> dict[str, object]:
+        """Return the variables of the owner's pages, such as `facts`. The arguments are those of `list_macros`."""
+        return macros.list_variables(self, page, path)
 
     def list_data(self) -> dict[str, Any]:
         """Return the variables for the templates of kubefolio's theme. Call it after `finish`."""

@@ -66,14 +66,14 @@ def read_assets(*, look: bool, lists_kinds: bool = False) -> Iterator[tuple[str,
         pages += _join("css", "named_kinds")
     if look:
         yield STYLESHEET, _join("css", "tokens", "fonts", "elements", "frame", "prose", "authoring") + pages
-        yield SCRIPT, _join("js", "site", "scroll")
+        yield SCRIPT, _join("js", "site", "age", "scroll")
         yield "assets/diagrams.js", _join("js", "diagrams")
         yield _SCHEME, _join("js", "scheme", "document")
         yield from ((f"assets/{name}.js", _join("js", name)) for name in PAGE_SCRIPTS)
     else:
         scoped = _scope_to_generated(_join("css", "tokens"), _join("css", "elements"), pages)
         yield STYLESHEET, _join("css", "guest") + scoped
-        yield SCRIPT, _join("js", "scroll", "material-search", *PAGE_SCRIPTS)
+        yield SCRIPT, _join("js", "age", "scroll", "material-search", *PAGE_SCRIPTS)
 
 
 def read_disk_script() -> str:

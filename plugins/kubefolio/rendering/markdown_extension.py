@@ -40,7 +40,7 @@ from kubefolio.rendering.mentions import MentionInPage, replace_mentions
 from kubefolio.rendering.own_words import render_private_mark
 from kubefolio.rendering.prompts import remove_prompts
 from kubefolio.rendering.published_todos import find_published_todos
-from kubefolio.rendering.repeated_dates import drop_repeated_dates, drop_repeated_source
+from kubefolio.rendering.repeated_dates import add_missing_date, drop_repeated_dates, drop_repeated_source
 from kubefolio.rendering.results import ResultTables
 from kubefolio.rendering.typed_blocks import TypedBlocks
 from kubefolio.support.errors import PageError
@@ -99,6 +99,8 @@ class Prose:
     """Paths of the pages that the public site leaves out."""
     without_data: frozenset[str] = frozenset()
     """Paths of the pages whose only cluster data is in claims and measures, if they have any."""
+    with_facts: set[str] = field(default_factory=set)
+    """Paths of the pages whose macros have read the facts, which they may print as plain text."""
     has_snapshot: bool = False
     """Whether the facts of any cluster are from a snapshot."""
 
@@ -157,7 +159,7 @@ class Prose:
     def render(self, html: str, page: str, path: str, *, in_parts: bool, is_note: bool = False) -> str:
         """Return a page's HTML with its claims, measures, notices and footer.
 
-        Pages with a template of their own (`in_parts`) have the footer in it. A note gets the notices of its page.
+        Pages with a template of their own (`in_parts`) may have the date in it. A note gets the notices of its page.
         """
         code = "" if path in self.translated else self.original
         with use_language(self.language):
@@ -167,7 +169,8 @@ class Prose:
             except PageError as error:
                 self.errors += error.problems
             html = self.labels.in_html(self.replace_links(html, page))
-            has_data = _OURS.search(html) or (self.frames_all and path not in self.without_data)
+            may_have_data = self.frames_all and path not in self.without_data
+            has_data = _OURS.search(html) or path in self.with_facts or may_have_data
             above, below = self.frame(page) if has_data and not is_note else NO_FRAME
             if path in self.private:
                 above = render_private_mark() + above
@@ -177,7 +180,7 @@ class Prose:
                     html = f"{above}{self.labels.in_html(self.lay_out(path, html, page))}"
                 except PageError as error:
                     self.errors += error.problems
-                html = drop_repeated_source(drop_repeated_dates(html))
+                html = add_missing_date(drop_repeated_source(drop_repeated_dates(html)), below)
                 return f'<div lang="{code}">{html}</div>' if code else html
         head, heading, rest = drop_repeated_source(html).partition("</h1>")
         if code and heading:

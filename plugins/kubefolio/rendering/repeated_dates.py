@@ -6,6 +6,17 @@ _OF_CHECKS = re.compile(r' data-checked-on="(\d+)">')
 _OF_DIAGRAM = re.compile(r' ?<span data-read-on="(\d+)">.*?</span>')
 _FROM_GIT = re.compile(r' ?<span data-from-git="(diagram|map)">.*?</span>')
 _GIT_COUNT = re.compile(r"<span data-git-count>.*?</span> ?")
+_TIP = re.compile(r'<span class="kf-tip".*?</span>', re.DOTALL)
+_TIME = re.compile(r"<time [^>]*(>[^<]*</time>)")
+
+
+def add_missing_date(html: str, as_of: str) -> str:
+    """Return a page that's made of parts with the line `as_of` at its end, unless a part shows that time already."""
+    times = _TIME.findall(as_of)
+    shown = _TIP.sub("", html)
+    if not times or _OF_CHECKS.search(shown) or any(time in shown for time in times):
+        return html
+    return f'{html}\n<div class="kf-in">{as_of}</div>'
 
 
 def drop_repeated_dates(html: str) -> str:

@@ -92,7 +92,7 @@ class _Month:
         done = self.runner.attempt()
         assert done.returncode == 0, done.stdout
         self.world.run(f"rm -rf ./*; cp -R {self.runner.clone}/site/. .", self.served, self.served)
-        assert not self.search('<span data-since="'), "the notice of old data"
+        assert not self.search(">This data is"), "the notice of old data"
         assert not self.search(NEW_NODE)
 
     def get(self, path):

@@ -6,8 +6,10 @@ from datetime import timedelta
 
 import msgspec
 import pytest
+from bs4 import BeautifulSoup
 from markupsafe import Markup
 
+from kubefolio.engines.page_content import find_content
 from kubefolio.facts.factset import FactSet
 from kubefolio.rendering.components.links import DATA, relative
 from kubefolio.rendering.components.notice import PageOptions, build_notices, render_frame
@@ -39,9 +41,20 @@ def texts(facts: FactSet, site: PageOptions = SITE, needs: tuple[str, ...] | Non
     return [take_apart(notice).text for notice in build_notices(facts, site, needs)]
 
 
+def read_age(facts: FactSet, site: PageOptions) -> list[str]:
+    """Return what a page says about its age without JavaScript."""
+    html = BeautifulSoup(render_frame(facts, site, "data/")[0], "html.parser")
+    return [sentence.text for sentence in html.select(".kf-notice:not([hidden]) [data-since]")]
+
+
 def test_recent_live_facts_have_no_notice() -> None:
     assert texts(scenario("healthy")) == []
-    assert above(scenario("healthy"), "data/") == ""
+    assert find_content(f"<main>{above(scenario('healthy'), 'data/')}</main>") == ""
+
+
+def test_recent_facts_give_the_same_bytes_whenever_they_are_built() -> None:
+    sites = [PageOptions(now=NOW + timedelta(hours=hours)) for hours in (0, 23)]
+    assert len({render_frame(scenario("healthy"), site, "data/") for site in sites}) == 1
 
 
 def test_example_has_a_notice_on_every_page() -> None:
@@ -52,7 +65,7 @@ def test_example_has_a_notice_on_every_page() -> None:
 
 def test_example_is_never_marked_as_old() -> None:
     facts = msgspec.structs.replace(scenario("healthy"), example=True)
-    assert len(texts(facts, PageOptions(now=NOW + timedelta(days=400)))) == 1
+    assert read_age(facts, PageOptions(now=NOW + timedelta(days=400))) == []
 
 
 def test_fallback_notice_is_only_on_pages_with_its_data() -> None:
@@ -82,12 +95,13 @@ def test_sources_that_were_last_read_together_share_a_notice() -> None:
     ],
 )
 def test_notice_about_old_facts_has_their_age(age: timedelta, max_age: timedelta, words: str) -> None:
-    assert texts(scenario("healthy"), PageOptions(now=NOW + age, max_age=max_age)) == [f"This data is {words} old."]
+    site = PageOptions(now=NOW + age, max_age=max_age)
+    assert read_age(scenario("healthy"), site) == [f"This data is {words} old."]
 
 
 @pytest.mark.parametrize("age", [timedelta(0), timedelta(hours=24), timedelta(hours=-3)])
 def test_recent_and_future_timestamps_are_not_old(age: timedelta) -> None:
-    assert texts(scenario("healthy"), PageOptions(now=NOW + age)) == []
+    assert read_age(scenario("healthy"), PageOptions(now=NOW + age)) == []
 
 
 def test_without_facts_there_is_no_age_and_time() -> None:

@@ -21,7 +21,7 @@ def answer_from(build: Build) -> None:
 
 def define_env(env: Any) -> None:  # noqa: ANN401  # Zensical's, once for each page
     """Define the macros of a page."""
-    env.variables.update(_build.list_variables(lambda: folder_of(env.page.path)))
+    env.variables.update(_build.list_variables(lambda: folder_of(env.page.path), lambda: env.page.path))
     env.filters.update(list_filters(_build.site.language) | env.filters)
     env.macros.update(_build.list_macros(lambda: folder_of(env.page.path), lambda: env.page.path))
 

@@ -149,7 +149,7 @@ def format_span(span: timedelta) -> str:
 
 
 def format_aged(time: datetime) -> Markup:
-    """Return a time; the reader's browser adds how long ago it was."""
+    """Return a time that the reader's browser highlights once it's older than `stale_after`."""
     return Markup(str(format_time(time)).replace("<time ", "<time data-age ", 1))  # noqa: S704  # only adds an attribute
 
 

@@ -11,7 +11,7 @@ from kubefolio.claims.expectation import parse_amount, parse_terms
 from kubefolio.facts.base import Missing, SourceName
 from kubefolio.measures import Measurement
 from kubefolio.measures.base import format_threshold
-from kubefolio.rendering.components.encode import encode, fill, printable, sentence
+from kubefolio.rendering.components.encode import encode, fill, format_day, printable, sentence
 from kubefolio.rendering.components.links import EVIDENCE, relative
 from kubefolio.rendering.components.tone import MarkedState, Tone
 from kubefolio.support.language import mark, tr, tr_known, trn
@@ -88,9 +88,10 @@ def render_claim(verdict: ClaimResult, words: Markup, page: str, *, with_caveat:
     address = evidence_of(verdict.claim.id, page)
     link = fill('<a class="kf-fact" href="{}">{}</a>', address, words)
     state = word_verdict(verdict)
-    claim = fill(
-        '<span class="kf-claim kf-claim--{}" tabindex="-1">{}{}</span>', state.tone, link, _render_tip(verdict, address)
-    )
+    checked_at = verdict.taken.observed_at if verdict.taken else None
+    day = fill(' data-day="{}"', format_day(checked_at, None)) if checked_at else ""  # shown once the data is old
+    tip = _render_tip(verdict, address)
+    claim = fill('<span class="kf-claim kf-claim--{}" tabindex="-1"{}>{}{}</span>', state.tone, day, link, tip)
     return claim + render_caveat(verdict) if with_caveat else claim
 
 

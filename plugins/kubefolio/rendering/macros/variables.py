@@ -28,7 +28,24 @@ from kubefolio.support.errors import PageError
 from kubefolio.support.language import use_language
 
 
-def wrap_facts(cluster: Cluster, site: PageOptions, page: Callable[[], str]) -> Printed:
+class _WatchedFacts(Printed):
+    """A cluster's facts that report each use, so that a page which shows any of them can give their age."""
+
+    __slots__ = ("_on_read",)
+
+    def __init__(self, value: object, on_read: Callable[[], object], **computed: Callable[[], object]) -> None:
+        super().__init__(value, **computed)
+        self._on_read = on_read
+
+    def __getattr__(self, name: str) -> Any:  # noqa: ANN401  # any field
+        value = super().__getattr__(name)
+        self._on_read()
+        return value
+
+
+def wrap_facts(
+    cluster: Cluster, site: PageOptions, page: Callable[[], str], on_read: Callable[[], object] = lambda: None
+) -> Printed:
     """Return the facts of a cluster for templates; `page` returns the address of the current page."""
 
     @cache
@@ -45,7 +62,7 @@ def wrap_facts(cluster: Cluster, site: PageOptions, page: Callable[[], str]) -> 
         with use_language(site.language):
             return tuple(_describe(page_data, application, page) for application in page_data.applications)
 
-    return Printed(cluster.facts, applications=lambda: list_applications(page()))
+    return _WatchedFacts(cluster.facts, on_read, applications=lambda: list_applications(page()))
 
 
 def _describe(page_data: PageData, application: Application, page: str) -> Record:
