@@ -15,7 +15,7 @@ image:
 imagePullSecrets: []
 
 git:
-  # For `live`: the repository that has your mkdocs.yml.
+  # The repository that has your mkdocs.yml. A collector only needs it if it pushes to another one.
   repository: ""
   # Its branch, tag or commit.
   ref: HEAD
@@ -54,7 +54,7 @@ collector:
   repository: ""
   # When it runs.
   schedule: 17 * * * *
-  # The folder of mkdocs.yml in that repository, as in `.`. The collector then has your site's settings, and encrypts.
+  # The folder of mkdocs.yml in git.repository, or else in that repository, as in `.`. The collector then has your site's settings, and encrypts.
   site: ""
   # Without `site`, what the snapshot may show: the content of your public.yml.
   public: {}

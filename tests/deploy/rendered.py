@@ -54,6 +54,11 @@ VARIANTS: dict[str, Manifest] = {
     "image with an ingress": {**EXAMPLE, **INGRESS, "mode": "image"},
     "collector": COLLECTOR,
     "collector of a site": {**COLLECTOR, "collector": {**COLLECTOR["collector"], "public": {}, "site": "docs"}},
+    "collector with a data repository": {
+        **COLLECTOR,
+        "git": {"repository": "https://github.com/example/site"},
+        "collector": {**COLLECTOR["collector"], "public": {}, "site": "docs"},
+    },
     "collector with cilium": {**COLLECTOR, **CILIUM},
 }
 """Name → the owner's values."""

@@ -158,6 +158,14 @@ def test_a_sites_collector_pushes_from_a_container_without_the_token_or_the_clon
     assert collect["site"]["readOnly"] is True
 
 
+def test_the_token_of_a_data_repository_is_in_no_container_with_the_site(rendered: Rendered) -> None:
+    (job,) = workloads_of(rendered["collector with a data repository"])
+    fetch, fetch_data, collect, push = (mounts_of(one) for one in containers_of(job))
+    assert fetch.keys() == {"site", "snapshot", "push-tmp", "git-read"}
+    assert fetch_data.keys() == push.keys() == {"snapshot", "push-tmp", "git-push"}
+    assert "git-push" not in collect
+
+
 def test_the_collector_has_no_concurrent_runs_and_a_deadline(rendered: Rendered) -> None:
     (job,) = workloads_of(rendered["collector"])
     assert job["spec"]["concurrencyPolicy"] == "Forbid"

@@ -3,6 +3,9 @@
 {{- $site := .Values.collector.site | default "" }}
 {{- $encrypts := or (.Values.collector.encrypt | default false) (ne $site "") }}
 {{- $snapshot := ternary "/snapshot/snapshot.age" "/snapshot/snapshot.json" $encrypts }}
+{{- $pushedTo := required "collector.repository: which repository gets the snapshot?" .Values.collector.repository }}
+{{- $cloned := empty $site | ternary $pushedTo (.Values.git.repository | default $pushedTo) }}
+{{- $hasDataRepository := ne $cloned $pushedTo }}
 {{- if not $site }}
 apiVersion: v1
 kind: ConfigMap
@@ -73,6 +76,9 @@ spec:
                   fi
                   {{- end }}
                   # The history continues the one on the branch. If there's no branch yet, a new one begins.
+                  {{- if $hasDataRepository }}
+                  # The site's repository only has one from before the collector moved, which the next container replaces.
+                  {{- end }}
                   cd "$(mktemp -d)"
                   if git ls-remote --exit-code "$REPOSITORY" "refs/heads/snapshots/$CLUSTER" > found; then
                     git clone --quiet --no-checkout --depth 1 --branch "snapshots/$CLUSTER" "$REPOSITORY" clone
@@ -86,11 +92,30 @@ spec:
                     exit 1
                   fi
                   {{- end }}
-              {{- include "kubefolio.push" (dict "root" . "cluster" $cluster "readOnly" false) | nindent 14 }}
+              {{- include "kubefolio.gitContainer" (dict "root" . "cluster" $cluster "url" $cloned "secret" ($hasDataRepository | ternary "git-read" "git-push") "readOnly" false) | nindent 14 }}
                 {{- if $site }}
                 - name: site
                   mountPath: /site
                 {{- end }}
+            {{- if $hasDataRepository }}
+            - name: fetch-data
+              image: {{ include "kubefolio.image" . }}
+              {{- include "kubefolio.container" . | nindent 14 }}
+              command: [sh, -euc]
+              args:
+                - |
+                  # Only the encrypted file is taken. With a plain history, the token alone could forge the past.
+                  cd "$(mktemp -d)"
+                  if git ls-remote --exit-code "$REPOSITORY" "refs/heads/snapshots/$CLUSTER" > found; then
+                    git clone --quiet --bare --depth 1 --no-tags --branch "snapshots/$CLUSTER" "$REPOSITORY" clone
+                    rm -f /snapshot/*
+                    git --git-dir=clone cat-file blob HEAD:snapshot.age > /snapshot/snapshot.age
+                  elif [ "$?" != 2 ]; then
+                    echo "Create $REPOSITORY, and give the Secret kubefolio-push a token for it" >&2
+                    exit 1
+                  fi
+              {{- include "kubefolio.gitContainer" (dict "root" . "cluster" $cluster "url" $pushedTo "secret" "git-push" "readOnly" false) | nindent 14 }}
+            {{- end }}
             - name: collect
               image: {{ include "kubefolio.image" . }}
               {{- include "kubefolio.container" . | nindent 14 }}
@@ -134,7 +159,7 @@ spec:
                   done
                   cat said >&2
                   exit "$status"
-              {{- include "kubefolio.push" (dict "root" . "cluster" $cluster "readOnly" true) | nindent 14 }}
+              {{- include "kubefolio.gitContainer" (dict "root" . "cluster" $cluster "url" $pushedTo "secret" "git-push" "readOnly" true) | nindent 14 }}
           volumes:
             {{- if $site }}
             - name: site
@@ -157,13 +182,13 @@ spec:
             {{- include "kubefolio.sourceVolumes" . | nindent 12 }}
 {{- end }}
 
-{{- /* What the containers have in common that may push. */}}
-{{- define "kubefolio.push" -}}
+{{- /* What the containers have in common that run Git. `secret` is the volume with the password for `url`. */}}
+{{- define "kubefolio.gitContainer" -}}
 env:
   - name: CLUSTER
     value: {{ .cluster | quote }}
   - name: REPOSITORY
-    value: {{ required "collector.repository: which repository gets the snapshot?" .root.Values.collector.repository | quote }}
+    value: {{ .url | quote }}
   - name: HOME
     value: /tmp
   {{- range $who := list "AUTHOR" "COMMITTER" }}
@@ -180,7 +205,7 @@ volumeMounts:
   - name: snapshot
     mountPath: /snapshot
     readOnly: {{ .readOnly }}
-  - name: git-push
+  - name: {{ .secret }}
     mountPath: /secret/git
     readOnly: true
   - name: push-tmp

@@ -14,6 +14,7 @@ import click
 import msgspec
 
 from kubefolio.cli.alerts import refuse_published_alerts, write_ci_alerts, write_pod_alerts
+from kubefolio.cli.deploy.fetch_data import refresh_data
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, private_option, site_options
 from kubefolio.cli.site import open_site
@@ -43,6 +44,7 @@ from kubefolio.rendering.look import has_our_look
 from kubefolio.support.errors import KubefolioError, SettingsError
 from kubefolio.support.git_ignore import exclude_from_git
 from kubefolio.support.owner_file import read_duration
+from kubefolio.support.terminal import is_owners_terminal
 
 
 def _parse_every(_ctx: click.Context, _param: click.Parameter, text: str | None) -> timedelta | None:
@@ -106,6 +108,8 @@ def build_command(
         raise click.UsageError("--alerts is for one whole build, so it can't go with --every or --markdown")
     if into:
         into = into.absolute()
+    if is_owners_terminal():
+        refresh_data()
     if every:
         if into is None:
             raise click.UsageError("--every needs --into DIR")

@@ -15,6 +15,7 @@ import click
 import msgspec
 
 from kubefolio.authoring.wanted import list_wanted
+from kubefolio.cli.deploy.fetch_data import refresh_data
 from kubefolio.cli.deploy.writers.snapshot_name import find_snapshot_in_use, name_snapshot
 from kubefolio.cli.options import CONFIG, site_options
 from kubefolio.cli.terminal.output import ResultLine, count, shorten, show, working
@@ -110,6 +111,7 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     Commits of your GitOps repository are compared by what they'd deploy. For example, run `kubefolio diff main` in
     the repository's folder. With --from snapshot.age, commits are compared by the snapshots that they have.
     """
+    refresh_data()
     project = load_project(CONFIG)
     settings = project.settings
     with working("Reading"):

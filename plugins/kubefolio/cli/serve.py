@@ -11,6 +11,7 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.fetch_data import refresh_data
 from kubefolio.cli.deploy.writers.layout import find_values
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG, engine_option, need_site, site_options
@@ -38,6 +39,7 @@ def serve_command(ctx: click.Context, port: int | None = None, *, public: bool =
     """
     need_site()
     ctx.with_resource(override(edition="public" if public else "private"))
+    refresh_data()
     settings = load_settings(CONFIG)  # report mistakes before anything starts
     if settings.sources.kubernetes:
         _mention_pods_history(settings.sources.kubernetes)

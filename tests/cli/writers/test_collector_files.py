@@ -84,7 +84,10 @@ def test_argo_cd_gets_a_cron_job_whose_image_ci_builds(start, way, host, folder)
     (job,) = workloads_of(list(filter(None, manifests)))
     builder = subprocess.check_output(["sh", "vendor/kubefolio-ci.sh", "builder"], text=True).strip()
     assert {container["image"] for container in containers_of(job)} == {builder}
-    assert containers_of(job)[1]["args"][2] == str(Path("/site/clone", folder))
+    assert containers_of(job)[2]["args"][2] == str(Path("/site/clone", folder))
+    suffix = ".git" if host == "gitlab.com" else ""
+    assert values["git"]["repository"] == f"https://{host}/me/notes{suffix}"
+    assert values["collector"]["repository"] == f"https://{host}/me/notes-snapshots{suffix}"
     assert values["collector"]["cluster"] == ("site" if folder == "." else "site-web-notes")
 
     pipelines = "".join(file.read_text() for file in root.glob(".git[hl]*/**/*.yml"))
@@ -112,11 +115,11 @@ def test_the_summary_names_the_workflow_for_pages_and_not_the_collectors_dockerf
 
 
 @pytest.mark.parametrize(("reply", "is_chosen"), [("y", True), ("", False)])
-def test_one_question_decides_and_says_what_the_token_could_do(start, reply, is_chosen):
+def test_one_question_decides_and_recommends_the_pod_that_needs_no_token(start, reply, is_chosen):
     start()
     shown = answer("own", reply)
     assert shown.count(QUESTION) == 1
-    assert "could also change your site" in shown
+    assert "With Argo CD, use --deploy argocd instead" in shown
     assert VALUES.exists() == is_chosen
     assert (QUESTION in answer("own", "n")) != is_chosen
 
@@ -147,7 +150,10 @@ def test_it_follows_a_moved_repository_and_doctor_notices_another_branch(start):
     init("--deploy", "own", "--collector")
     git("remote", "set-url", "origin", "https://github.com/me/portfolio")
     init("--deploy", "own")
-    assert "me/notes" not in VALUES.read_text() + APPLICATION.read_text()
+    values = load(VALUES)
+    assert values["git"]["repository"] == "https://github.com/me/portfolio"
+    assert values["collector"]["repository"] == "https://github.com/me/notes-snapshots", "its data is there"
+    assert "me/notes" not in values["image"]["repository"] + APPLICATION.read_text()
     VALUES.write_text(VALUES.read_text().replace("cluster: site", "cluster: home"))
     (finding,) = check_collector_values(load_settings(CONFIG), FactSet())
     assert finding.text.endswith("Set collector.cluster to site")

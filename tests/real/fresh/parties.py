@@ -24,7 +24,16 @@ from tests.real.servers import helm
 from tests.real.servers.kubeclient import ApiServer
 from tests.real.servers.programs import find_kubectl
 
-TOKEN = "github_pat_for_pushing"  # invented
+SITE = "ann/notes"
+DATA = "ann/notes-snapshots"
+TOKENS = {
+    "of-ann": {SITE: "write", DATA: "write"},
+    "to-push-data": {DATA: "write"},
+    "to-read-data": {DATA: "read"},
+    "to-read-site": {SITE: "read"},
+    "to-push-site": {SITE: "write"},
+}
+"""The code host's tokens, with what each may do."""
 _CLOCK = """\
 import os, sys
 sys.modules["pytest"] = None  # time_machine would import it for each command
@@ -65,6 +74,12 @@ class World:
         streams = {"input": stdin, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         return subprocess.run(command, cwd=folder, env=environment, text=True, check=False, **streams)
 
+    def create_repository(self, name, *, is_private=False):
+        """Create an empty repository on the code host."""
+        self.run(f"git init --bare --initial-branch=main host/{name}", self.folder, self.folder)
+        if is_private:
+            (self.folder / "host" / name / "private").touch()
+
 
 def write_program(file, command):
     file.parent.mkdir(parents=True, exist_ok=True)
@@ -83,7 +98,7 @@ class Laptop:
         """Set up Git."""
         self.home = self.world.folder / "laptop"
         self.home.mkdir()
-        account = f'"!f() {{ echo username=ann; echo password={TOKEN}; }}; f"'
+        account = '"!f() { echo username=ann; echo password=of-ann; }; f"'
         settings = f"[user]\nname = Ann\nemail = ann@example.net\n[credential]\nhelper = {account}\n"
         settings += "[http]\npostBuffer = 50000000\n"  # our server takes no chunks
         (self.home / ".gitconfig").write_text(settings + "[init]\ndefaultBranch = main\n")
@@ -97,6 +112,14 @@ class Laptop:
         done = self.attempt(command, stdin)
         assert done.returncode == 0, f"{command}\n{done.stdout}"
         return done.stdout
+
+    def follow(self, said, for_push="to-push-data"):
+        """Run the commands that end a command's output, and paste the token that each Secret needs."""
+        assert "  Next" in said, said
+        for line in re.split("  Next[:\n]", said)[-1].splitlines():
+            step = re.split("   +", line.strip())[0]
+            if step != "kubefolio doctor --deploy":  # which fails while a step is left
+                self.run(step, stdin="to-read-site\n" if "kubefolio-git" in step else f"{for_push}\n")
 
     def read_key(self):
         """Return the alias key that a command has created."""
@@ -162,9 +185,12 @@ class Collector:
 
     def _fill(self, folder, secret):
         folder.mkdir(parents=True)
-        if secret and not secret.get("optional"):
-            stored = self.world.cluster.get(f"/api/v1/namespaces/{self.name}/secrets/{secret['secretName']}")
-            for key, value in stored["data"].items():
+        if not secret:
+            return
+        stored = self.world.cluster.get(f"/api/v1/namespaces/{self.name}/secrets")["items"]
+        data_by_name = {item["metadata"]["name"]: item["data"] for item in stored}
+        if secret["secretName"] in data_by_name or not secret.get("optional"):
+            for key, value in data_by_name[secret["secretName"]].items():
                 (folder / key).write_bytes(b64decode(value))
 
     def _run_container(self, container, pod):
@@ -192,7 +218,7 @@ class Runner:
         """Create its Python."""
         self.world = world
         self.url = url
-        self.key = key
+        self.secrets = {"KUBEFOLIO_ALIAS_KEY": key}
         self.workflow = workflow
         self.clone = world.folder / "runner/clone"
         self.index = world.folder / "index"
@@ -207,8 +233,9 @@ class Runner:
         home = self.clone.parent
         shutil.rmtree(home, ignore_errors=True)
         home.mkdir()
-        assert self.world.run(["git", "clone", self.url, self.clone], home, home).returncode == 0
-        (job,) = yaml.safe_load((self.clone / self.workflow).read_text())["jobs"].values()
+        url = self.url.replace("://", "://ci:to-read-site@")
+        assert self.world.run(["git", "clone", url, self.clone], home, home).returncode == 0
+        job, *_ = yaml.safe_load((self.clone / self.workflow).read_text())["jobs"].values()
         assert job["steps"][0]["with"]["fetch-depth"] == 0
         usual = {"PATH": f"{self.python}/bin:{os.environ['PATH']}", "CI": "true"}
         usual |= {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(self.index)}
@@ -224,7 +251,7 @@ class Runner:
         return done
 
     def _fill_in(self, value):
-        value = value.replace("${{ secrets.KUBEFOLIO_ALIAS_KEY }}", self.key)
+        value = re.sub(r"\$\{\{ secrets\.(\w+) }}", lambda name: self.secrets.get(name[1], ""), value)
         return value.replace("${{ steps.pages.outputs.base_url }}", "https://notes.example.net")
 
 

@@ -13,7 +13,7 @@ from kubefolio.config.settings import Settings
 from tests.cli.writers.own_site import follow_advice, write_own_site
 from tests.editions import read_site
 from tests.model.manifests import thing
-from tests.real.fresh.parties import TOKEN, Collector, Laptop, Runner, World, publish_extension
+from tests.real.fresh.parties import DATA, SITE, TOKENS, Collector, Laptop, Runner, World, publish_extension
 from tests.real.servers.definitions import build_crds
 from tests.real.servers.git import running_code_host
 from tests.real.test_init_deploy import HOST
@@ -48,11 +48,6 @@ def application(name):
     ]
 
 
-def list_steps(said):
-    """Return the commands that end a command's output."""
-    return [re.split("   +", line.strip())[0] for line in re.split("  Next[:\n]", said)[-1].splitlines()]
-
-
 class _Month:
     """The owner's site, and what happens to it."""
 
@@ -63,8 +58,9 @@ class _Month:
         self._write_site(url, way)
         follow_advice(self.site, self.laptop.run(f"kubefolio init --from - --deploy {way} --collector --hook --yes"))
         self.laptop.run("kubefolio review --yes")
-        for step in list_steps(self.doctor()):
-            self.laptop.run(step, stdin=f"{TOKEN}\n")
+        assert f"{url}-snapshots doesn't exist" in self.doctor()
+        world.create_repository(DATA)
+        self.laptop.follow(self.doctor())
         self.collector = Collector(world, self.site)
         self.runner = Runner(world, url, self.laptop.read_key(), WORKFLOWS[way])
         self.served = world.folder / "served"
@@ -175,9 +171,9 @@ def month(way, start_apiserver, servers, serve_site, tmp_path):
     objects = [thing("v1", "Namespace", "/argocd"), node("cellar-m720-a")]
     cluster.create_many([*objects, *application("jellyfin"), *application("navidrome")])
     world = World(tmp_path, cluster, datetime.now(UTC) - timedelta(days=1))  # the API server's clock fits day 1
-    world.run("git init --bare --initial-branch=main host/ann/notes", tmp_path, tmp_path)
-    host = servers.enter_context(running_code_host(tmp_path / "host", TOKEN))
-    return _Month(world, f"{host}/ann/notes", way, serve_site)
+    world.create_repository(SITE)
+    host = servers.enter_context(running_code_host(tmp_path / "host", TOKENS))
+    return _Month(world, f"{host}/{SITE}", way, serve_site)
 
 
 @pytest.mark.timeout(1800)
@@ -215,8 +211,8 @@ def test_the_served_site_follows_the_cluster_for_a_month(month, days_between_bui
     assert not month.search("navidrome")
     assert re.search("Collector +last pushed on ", month.doctor())
     branches = laptop.run("git ls-remote --heads origin | cut -f 2").split()
-    assert branches == ["refs/heads/main", "refs/heads/snapshots/site"]
-    assert laptop.run("git ls-tree --name-only origin/snapshots/site") == "snapshot.age\n"
+    assert branches == ["refs/heads/main"]
+    assert laptop.run(f"git -C ../host/{DATA} ls-tree --name-only snapshots/site") == "snapshot.age\n"
     assert "snapshot.age" not in laptop.run("git log --name-only main")
 
     # Without the committed history, so that the collector's file has to have the laptop's day too.

@@ -77,12 +77,19 @@ def running_git_server(directory: Path) -> Iterator[GitServer]:
 
 
 @contextmanager
-def running_code_host(root: Path, token: str) -> Iterator[str]:
-    """Serve the bare repositories in a folder on loopback, and yield the address. A push needs the token."""
+def running_code_host(root: Path, tokens: Mapping[str, Mapping[str, str]]) -> Iterator[str]:
+    """Serve the bare repositories in a folder on loopback, and yield the address.
+
+    `tokens` has each token's right by repository: read or write. A repository with a file `private` needs one to read.
+    """
 
     def ask(request: Request) -> Answer:
         account = b64decode(request.headers.get("authorization", "").removeprefix("Basic ")).decode()
-        if "git-receive-pack" in request.path and account.partition(":")[2] != token:
+        repository = "/".join(request.path.split("/")[1:3]).removesuffix(".git")
+        right = tokens.get(account.partition(":")[2], {}).get(repository)
+        is_public = (root / repository).exists() and not (root / repository / "private").exists()
+        may_go_on = right == "write" if "git-receive-pack" in request.path else right or is_public
+        if not may_go_on:
             return Answer(401, b"", (("WWW-Authenticate", 'Basic realm="git"'),))
         return _ask_backend(root, request, REMOTE_USER="ann")
 

@@ -16,9 +16,8 @@ from kubefolio.support.errors import SettingsError
 
 _ABOUT = """
   CI can't reach your cluster, so the site only has the data that you last saved.
-  A collector, which is a CronJob in your cluster, can push new data every hour, encrypted, to a branch of its own.
-  It needs a token that may push to this repository. Unless you protect the default branch, whoever gets that token
-  could also change your site, and what Argo CD deploys from here, including cluster roles."""
+  A collector, which is a CronJob in your cluster, can push new data every hour, encrypted, to a repository of its own.
+  It needs a token that may push there. With Argo CD, use --deploy argocd instead, which needs no such token."""
 
 
 def choose_collector(way: str, settings: Settings, snapshot: str, *, asks: bool, is_wanted: bool) -> bool:

@@ -18,7 +18,7 @@ from kubefolio.cli.deploy.writers.own_build import (
     runs_kubefolio,
 )
 from kubefolio.cli.deploy.writers.pipelines import find_site_dir, name_build, needs_key
-from kubefolio.cli.deploy.writers.recipe import list_site_pipelines, render_recipe
+from kubefolio.cli.deploy.writers.recipe import lacks_fetch_step, list_site_pipelines, render_recipe
 from kubefolio.cli.deploy.writers.repository import SiteRepository, find_repository
 from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.settings import Settings
@@ -55,7 +55,8 @@ def check_own_pipeline(settings: Settings) -> Iterator[ResultLine]:
         text += f", and {SEAL} in {_join(guarded)}"
     passed = ResultLine("ok", text, "Pipeline")
     if recipe := render_recipe(repository, settings, with_steps=False, with_schedule=_lacks_schedule(repository)):
-        yield replace(passed, level="warning", text=f"{text}, but this is left to do.\n\n{recipe}")
+        left = replace(passed, level="warning", text=f"{text}, but this is left to do.\n\n{recipe}")
+        yield replace(left, level="error") if lacks_fetch_step(repository) else left
     else:
         yield passed
     yield ResultLine("skipped", _describe_unchecked(settings), "Pipeline")

@@ -12,6 +12,7 @@ from kubefolio.cli.advice.disclosure import examine_histories
 from kubefolio.cli.deploy.access import check_access
 from kubefolio.cli.deploy.argocd import check_application, name_kubectl, read_application
 from kubefolio.cli.deploy.collector import check_collector, check_collector_values
+from kubefolio.cli.deploy.data_repository import check_data_repository
 from kubefolio.cli.deploy.edition import find_edition, read_effective_values
 from kubefolio.cli.deploy.files import check_files, check_pipeline, check_settings, check_tag
 from kubefolio.cli.deploy.kinds import check_kinds
@@ -77,7 +78,8 @@ def _check_steps() -> list[ResultLine]:
         ]
     settings = load_settings(CONFIG)
     remote = find_remote(Path())
-    findings = list(_check_folder(way, settings))
+    findings = list(check_data_repository(settings))  # first, since it fetches the data that the other steps use
+    findings += _check_folder(way, settings)
     if way in ("pages", "own"):
         return _check_pages(findings, settings, remote)
     values = read_effective_values()
@@ -120,8 +122,9 @@ def _add_collector(earlier: list[ResultLine], settings: Settings, facts: FactSet
     findings = [*check_collector_values(settings, facts), *earlier]
     own = check_collector(settings, facts)
     errors = [finding for finding in findings if finding.level == "error"]
-    if len(errors) == 1 and errors[0].area == "Git" and errors[0].next and own[0].level == "error":
-        findings[findings.index(errors[0])] = replace(errors[0], next=f"{errors[0].next}\n{own[0].next}")
+    if len(errors) == 1 and errors[0].area == "Git" and errors[0].next:
+        steps = [finding.next for finding in (*errors, *own) if finding.level == "error" and finding.next]
+        findings[findings.index(errors[0])] = replace(errors[0], next="\n".join(steps))
     return [*findings, *own]
 
 

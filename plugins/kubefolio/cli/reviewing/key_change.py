@@ -18,6 +18,7 @@ from kubefolio.cli.terminal.output import ResultLine, working
 from kubefolio.collect.name_survey import survey_with_old_key
 from kubefolio.collect.policy import UNSAVED
 from kubefolio.collect.read import read_clusters
+from kubefolio.collect.reading.collected import read_branch
 from kubefolio.collect.recording.recall import fingerprint_uptime
 from kubefolio.collect.stated.stated_exposure import list_candidates, resolve_exposure
 from kubefolio.collect.stated.statements import add_statements
@@ -147,7 +148,8 @@ def _list_losses(clusters: list[Settings], *, has_old_key: bool) -> Iterator[str
         yield "The history's private part only opens with the old key. It's kept, in case that you find the key"
     if not is_read and any(is_encrypted(cluster.snapshot or "") for cluster in clusters):
         yield "The cluster wasn't read, so a private name that your aliases.json lacks will look like a new one"
-    if not has_old_key and run("git", "for-each-ref", "refs/remotes/origin/snapshots/"):
+    _, collected = read_branch(Path(ENCRYPTED_FILE))
+    if not has_old_key and (collected or run("git", "for-each-ref", "refs/remotes/origin/snapshots/")):
         yield "An encrypted branch only opens with the old key, which the collector's Secret kubefolio-aliases has"
 
 

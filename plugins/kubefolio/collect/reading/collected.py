@@ -1,10 +1,15 @@
-"""Take a site's data from its collector's branch, if this clone has that branch.
+"""Take a site's data from its collector's branch, if this clone has fetched that.
 
-A checkout with all commits has it, on GitHub and on GitLab. So no pipeline needs a step or a credential to fetch it.
+From a data repository, only the snapshot is fetched, into the clone's `.git` folder. A branch of the site's own
+repository comes with a checkout of all commits.
+
+The collector's token isn't enough to forge a snapshot. age only needs the recipient to encrypt, but ours is derived
+from the alias key, is never saved or printed, and can't be told from a file.
 """
 
 from __future__ import annotations
 
+import os
 import re
 from contextlib import suppress
 from dataclasses import replace
@@ -15,10 +20,13 @@ from kubefolio.collect.options import PrivacyOptions
 from kubefolio.collect.reading.snapshots import Snapshot, open_snapshot, parse_snapshot
 from kubefolio.facts.snapshot import ENCRYPTED_FILE, is_encrypted
 from kubefolio.privacy.aliases import AliasSettings
+from kubefolio.privacy.file_damage import TO_RESTORE
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.clock import is_future
 from kubefolio.support.errors import LockedSnapshotError, SnapshotError, SourceError
 
+MAX_BYTES = 100 * 2**20
+"""The largest snapshot that's fetched from a data repository. GitHub takes no larger file."""
 _MAX_LABEL = 63
 """The chart takes a DNS label."""
 
@@ -35,6 +43,24 @@ def name_collector(folder: str) -> str:
 def name_branch(folder: str) -> str:
     """Return the branch to which the collector of the site in this folder pushes."""
     return f"snapshots/{name_collector(folder)}"
+
+
+def name_fetched(folder: str) -> str:
+    """Return where the `.git` folder keeps the data repository's snapshot for the site in this folder."""
+    return f"kubefolio/{name_collector(folder)}.age"
+
+
+def locate_fetched(site: Path) -> Path:
+    """Return the path of a site's copy of the data repository's snapshot; raise a SourceError outside a repository."""
+    git_folder, prefix = _ask_git(site)
+    return git_folder / name_fetched(prefix)
+
+
+def _ask_git(site: Path) -> tuple[Path, str]:
+    """Return a site's `.git` folder, and its own folder from the repository's root."""
+    answer = git.run(site, ["rev-parse", "--git-common-dir", "--show-prefix"])
+    git_folder, prefix, *_ = os.fsdecode(answer).split("\n")
+    return site / git_folder, prefix
 
 
 def list_encrypted(settings: PrivacyOptions) -> list[Path]:
@@ -71,13 +97,15 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
         return open_snapshot(path, aliases)
     # Under this name, a plain snapshot is refused. Anyone who may push to the branch could write one without the key.
     name = f"{branch}:{ENCRYPTED_FILE}"
-    if not path.exists():
-        return parse_snapshot(data, name, aliases)
-    committed = open_snapshot(path, aliases)
+    committed = open_snapshot(path, aliases) if path.exists() else None
     try:
         collected = parse_snapshot(data, name, aliases)
     except SnapshotError as error:
+        if isinstance(error, LockedSnapshotError) and not committed:  # this computer's key may be the wrong one
+            raise
         raise SnapshotError(_explain_unreadable(branch, error)) from error
+    if not committed:
+        return collected
     newer = max(collected, committed, key=_rank_by_time)
     # Each line names its base, so one text after another is a history, as after Git's union merge.
     return replace(newer, history=committed.history + collected.history)
@@ -94,20 +122,28 @@ def read_branch(path: Path) -> tuple[str, bytes]:
     """Return the name of the collector's branch in this clone, and the snapshot on it; both empty if there's none.
 
     `path` is the site's own snapshot. A collector only pushes an encrypted one, so no other file name has a branch.
+    The data repository's comes first: a collector that moved there has continued its branch in the site's repository.
     """
     if path.name == ENCRYPTED_FILE:
         with suppress(SourceError):  # there's no Git, no repository or no such branch
             folder = path.absolute().parent
-            prefix = git.run(folder, ["rev-parse", "--show-prefix"]).decode(errors="replace")
+            git_folder, prefix = _ask_git(folder)
+            fetched = git_folder / name_fetched(prefix)
+            if fetched.is_file():
+                return name_branch(prefix), fetched.read_bytes()
             branch = f"origin/{name_branch(prefix)}"
             return branch, git.run(folder, ["cat-file", "blob", f"refs/remotes/{branch}:{ENCRYPTED_FILE}"])
     return "", b""
 
 
 def _explain_unreadable(branch: str, error: SnapshotError) -> str:
-    """Return what to do about a branch that can't be read, though the committed snapshot can."""
-    delete = f"git push origin --delete {branch.removeprefix('origin/')}"
+    """Return what to do about a branch that can't be read, though this computer's key isn't the cause."""
+    if branch.startswith("origin/"):
+        delete = f"git push origin --delete {branch.removeprefix('origin/')}"
+    else:
+        delete = f"delete the branch {branch} of its data repository"
     if isinstance(error, LockedSnapshotError):
         problem = f"{branch}: has another alias key than {ENCRYPTED_FILE}"
         return f"{problem}. Give the collector your key, and let it start anew: {delete}"
-    return f"{error}. Or let the collector start anew, without the days that only it recorded: {delete}"
+    problem = str(error).removesuffix(f". {TO_RESTORE}")  # that advice is for a committed file
+    return f"{problem}. Let the collector start anew, without the days that only it recorded: {delete}"

@@ -1,4 +1,4 @@
-"""Write `deploy/collector/`: a CronJob that pushes the cluster's data to a branch of the site's repository."""
+"""Write `deploy/collector/`: a CronJob that pushes the cluster's data to a repository of its own."""
 
 from __future__ import annotations
 
@@ -8,16 +8,20 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from kubefolio.cli.deploy.writers.layout import collector_release, find_values
+from kubefolio.cli.deploy.writers.data_repository import name_data_repository, read_data_repository
+from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
 from kubefolio.cli.deploy.writers.placement import Placement
 from kubefolio.cli.deploy.writers.record import RECORD, encode_record, read_record
 from kubefolio.cli.deploy.writers.release import choose_image, name_release, name_second_release
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.deploy.writers.routing import Routing
 from kubefolio.cli.deploy.writers.values import DeployTarget, read_section, render_settings
+from kubefolio.cli.setup.writers.join import Edit, save_edits
+from kubefolio.cli.setup.writers.join.setting import set_options
 from kubefolio.collect.reading.collected import name_branch
 from kubefolio.config.mkdocs_yml import read_config
 from kubefolio.config.settings import SourcesSettings
+from kubefolio.support.errors import SettingsError
 from kubefolio.support.files import write_together
 from kubefolio.support.programs import run
 
@@ -42,6 +46,22 @@ def add_collector(target: DeployTarget) -> list[str]:
     record = msgspec.structs.replace(record, repository=record.repository or repository.url)
     write_together({RECORD: encode_record(record)} | {Path(path): texts[path].encode() for path in added})
     return added
+
+
+def move_collector() -> None:
+    """Give a collector that pushes to the site's repository a data repository. The owner's other values stay."""
+    if not has_collector():
+        raise SettingsError("The site has no collector to move. To add one, use --collector")
+    if read_data_repository():
+        return
+    repository = find_repository()
+    urls: dict[tuple[str, ...], object] = {
+        ("git", "repository"): repository.url,
+        ("collector", "repository"): name_data_repository(repository),
+    }
+    with collector_release():
+        file = Path(find_values())
+    save_edits([Edit.keeping_form(file, set_options(file, urls))])
 
 
 def list_other_branches() -> list[str]:

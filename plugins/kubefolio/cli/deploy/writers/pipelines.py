@@ -12,18 +12,20 @@ from typing import Any
 import jinja2
 
 from kubefolio.cli.deploy.writers import layout
+from kubefolio.cli.deploy.writers.data_repository import choose_data_repository
 from kubefolio.cli.deploy.writers.packages import find_requirements, list_install_commands, list_own_package_files
 from kubefolio.cli.deploy.writers.python_version import USUAL_PYTHON, choose_python
 from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
-from kubefolio.collect.reading.collected import name_branch
+from kubefolio.collect.reading.collected import MAX_BYTES, name_branch, name_fetched
 from kubefolio.config.mkdocs_yml import list_plugins, read_config, read_config_file
 from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import is_encrypted
 from kubefolio.support.files import package_path
 
 UNATTENDED = "--unattended"
-_SCRIPT = "vendor/kubefolio-ci.sh"
+SCRIPT = "vendor/kubefolio-ci.sh"
+FETCH_STEP = re.compile(r"""kubefolio-ci\.sh["']? snapshots""")
 _TEMPLATES = jinja2.Environment(  # noqa: S701  # not HTML
     loader=jinja2.FileSystemLoader(package_path("assets/deploy")),
     variable_start_string="[[",  # GitHub has the usual ones
@@ -68,6 +70,9 @@ def _describe_site(
         "values": _find_image_values(way, collects=collects),
         "collects": collects,
         "collector_branch": name_branch(repository.folder),
+        "data_repository": choose_data_repository(repository) if collects else "",
+        "fetched_snapshot": name_fetched(repository.folder),
+        "max_bytes": MAX_BYTES,
         "python": python,
         "other_image": "" if python == USUAL_PYTHON else f"docker.io/library/python:{python}-slim",
         "has_submodules": _needs_submodules(repository),
@@ -76,7 +81,7 @@ def _describe_site(
         "builder_install": list_install_commands(only_site_folder=True),
         "own_package_files": list_own_package_files(),
         "builder_package_files": list_own_package_files(only_site_folder=True),
-        "script": repository.locate(_SCRIPT),
+        "script": repository.locate(SCRIPT),
         "builder_dockerfile": layout.find_builder_dockerfile(),
         "site_dockerfile": layout.find_site_dockerfile(),
         "build": name_build(settings, snapshot),
@@ -123,11 +128,11 @@ def _choose_templates(way: str, repository: SiteRepository, *, collects: bool) -
         builder = layout.find_builder_dockerfile()
         templates[builder] = "Dockerfile"
         templates[layout.find_pipeline(repository, "image")] = f"{host}-image.yml"
-        templates[_SCRIPT] = "ci.sh"
+        templates[SCRIPT] = "ci.sh"
         if Path(".dockerignore").exists():  # it may leave out vendor/
             templates[f"{builder}.dockerignore"] = "dockerignore"
-    if way == "own" and Path(_SCRIPT).exists():  # their pipeline may fetch a collector's data with it
-        templates[_SCRIPT] = "ci.sh"
+    if way == "own" and Path(SCRIPT).exists():  # their pipeline may fetch a collector's data with it
+        templates[SCRIPT] = "ci.sh"
     if way == "pages":  # on GitLab, that file has the builder's job too
         templates[layout.find_pipeline(repository, "site")] = f"{host}-pages.yml"
     if way == "image":

@@ -5,7 +5,10 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from pathlib import Path
+from urllib.parse import urlsplit
 
+from kubefolio.cli.deploy.writers.data_repository import read_data_repository
+from kubefolio.cli.deploy.writers.layout import has_collector
 from kubefolio.cli.deploy.writers.own_build import (
     find_deploy_command,
     is_dockerfile,
@@ -16,7 +19,7 @@ from kubefolio.cli.deploy.writers.own_build import (
     read_code,
     runs_kubefolio,
 )
-from kubefolio.cli.deploy.writers.pipelines import find_site_dir, render_own_steps
+from kubefolio.cli.deploy.writers.pipelines import FETCH_STEP, find_site_dir, render_own_steps
 from kubefolio.cli.deploy.writers.repository import SiteRepository
 from kubefolio.cli.deploy.writers.snapshot_name import name_snapshot
 from kubefolio.config.mkdocs_yml import read_config, read_config_file
@@ -48,14 +51,24 @@ def render_recipe(repository: SiteRepository, settings: Settings, *, with_steps:
     commands = {file.as_posix(): find_deploy_command(file) for file in list_own_builds(repository)}
     pipelines = list_site_pipelines(repository)
     only_pipeline = pipelines[0] if len(pipelines) == 1 else None
+    is_other_ci = bool(only_pipeline and not repository.is_gitlab and only_pipeline.parent.name != "workflows")
+    code = "\n".join(map(read_code, pipelines))
+    has_data_repository = bool(read_data_repository())
+    deploys_pages = "actions/deploy-pages" in code
+    is_on_github = urlsplit(repository.url).hostname == "github.com" and not is_other_ci
+    # A collector that pushes to the site's repository keeps the schedule enabled by itself.
+    needs_schedule_job = is_on_github and (has_data_repository or (deploys_pages and has_collector()))
     return render_own_steps(
         repository,
         settings,
         with_steps=with_steps,
         with_schedule=with_schedule,
+        with_fetch=not with_steps and lacks_fetch_step(repository),
+        with_schedule_job=needs_schedule_job and "/enable" not in code,
+        deploys_pages=deploys_pages,
         pipeline=only_pipeline.as_posix() if only_pipeline else "",
-        is_other_ci=only_pipeline and not repository.is_gitlab and only_pipeline.parent.name != "workflows",
         last_of_jobs=_name_last_of_jobs(only_pipeline) if only_pipeline else "",
+        is_other_ci=is_other_ci,
         runs_for_forks=any("pull_request" in read_code(file) for file in pipelines),
         filters_paths=any(_PATH_FILTER.search(read_code(file)) for file in pipelines),
         job=f"build-{repository.slug}-site" if repository.slug else "build-site",
@@ -66,6 +79,12 @@ def render_recipe(repository: SiteRepository, settings: Settings, *, with_steps:
         pages_branch=read_config(Path("mkdocs.yml")).get("remote_branch") or "gh-pages",
         snapshot=name_snapshot(),
     ).strip("\n")
+
+
+def lacks_fetch_step(repository: SiteRepository) -> bool:
+    """Return whether the site has a data repository that none of the owner's files fetches from."""
+    fetches = any(FETCH_STEP.search(read_code(file)) for file in list_own_files(repository))
+    return bool(read_data_repository()) and not fetches
 
 
 def list_site_pipelines(repository: SiteRepository) -> list[Path]:

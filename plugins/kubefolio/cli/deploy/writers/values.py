@@ -13,6 +13,7 @@ import yaml
 
 from kubefolio.authoring.published_url import is_loopback
 from kubefolio.cli.deploy.writers import cluster
+from kubefolio.cli.deploy.writers.data_repository import choose_data_repository
 from kubefolio.cli.deploy.writers.layout import find_application, find_values
 from kubefolio.cli.deploy.writers.pipelines import keeps_cache
 from kubefolio.cli.deploy.writers.placement import Placement, find_claim, plan_placement, plan_replicas
@@ -76,6 +77,7 @@ def render_settings(
         "tunnels": tunnels,
         "name": name,
         "repository": repository,
+        "data_repository": choose_data_repository(SiteRepository(repository, folder)) if is_collector else "",
         "image": target.image or name_image(repository),
         "address": target.address or PLACEHOLDER_ADDRESS,
         "argocd_namespace": cluster.find_argocd_namespace(target.facts),
