@@ -1,5 +1,6 @@
 """`init` asks what only the owner knows, once and on every path, and what it tells them to type or paste works."""
 
+import json
 import os
 import pty
 import re
@@ -14,6 +15,7 @@ import pytest
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.online import find_pages_url
+from kubefolio.cli.deploy.way import find_way
 from kubefolio.cli.setup.tried import remember_answers
 from kubefolio.config.load import load_settings
 from kubefolio.config.mkdocs_yml import read_config
@@ -142,17 +144,30 @@ def test_a_team_is_asked_for_no_role():
     assert "Your role" not in run("init", ".", "--team", "--from", "../my home.json", answers=["Lab", "2", "", ""])
 
 
-def test_enter_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
+@pytest.mark.slow
+@pytest.mark.parametrize("way", ["argocd", "pages"])
+def test_enter_chooses_the_one_way_that_the_question_recommends(way):
+    dump = Path("../my home.json").resolve()
+    cluster = json.loads(dump.read_text())
+    cluster["items"].append(thing("argoproj.io/v1alpha1", "Application", "argocd/wiki", {}))
+    dump.write_text(json.dumps(cluster))
+    write_whole(tried_file(), f"{shlex.quote(str(dump))}\n{way}\n".encode())
+    said = run("init", ".", "--name", "Ann", answers=["", "", "2", *[""] * 6])
+    assert f"We recommend {way}, which Enter chooses." in said
+    assert ("the pod needs no token that can write" in said) == (way == "argocd")
+    assert find_way() == way
+
+
+def test_none_chooses_no_deployment_even_if_the_cluster_has_argo_cd():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "", "2", "", ""])
-    assert "A pod in your cluster builds the site and serves it." in said
+    run("init", ".", "--name", "Ann", answers=["", "none", "2", "", ""])
     assert Path("mkdocs.yml").exists()
     assert [path for path in ("deploy", "vendor/kubefolio", ".github") if Path(path).exists()] == []
 
 
 def test_a_wrong_way_to_publish_is_asked_again_with_the_reason():
     write_whole(tried_file(), f"{shlex.quote(str(Path('../my home.json').resolve()))}\nargocd\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "flux", "", "2", "", ""])
+    said = run("init", ".", "--name", "Ann", answers=["", "flux", "none", "2", "", ""])
     assert "'flux' isn't one of the answers. Type argocd, image, pages, own or none." in said
     assert said.count("How do you want to publish the site?") == 1
 

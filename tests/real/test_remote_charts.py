@@ -300,7 +300,7 @@ def test_init_keeps_what_try_was_told_about_the_charts(servers, tmp_path, monkey
         child.send_signal(signal.SIGINT)
     os.close(terminal)
     assert b"contacts their servers" in said
-    assert "contacts their servers" not in run("init", "site", "--name", "Ann", answers=[""] * 6)
+    assert "contacts their servers" not in run("init", "site", "--name=Ann", "--deploy=none", answers=[""] * 6)
     assert load_settings(tmp_path / "site" / CONFIG).sources.gitops.pull_charts == (answer == "y")
 
 

@@ -124,6 +124,12 @@ def test_one_question_decides_and_recommends_the_pod_that_needs_no_token(start, 
     assert (QUESTION in answer("own", "n")) != is_chosen
 
 
+def test_with_argo_cd_the_flag_gets_the_recommendation_too(start):
+    start()
+    assert "we recommend a pod instead" in init("--deploy", "pages", "--collector")
+    assert "we recommend" not in init("--deploy", "pages", "--collector")
+
+
 def test_yes_never_chooses_it(start):
     start()
     assert "kubefolio init --deploy pages --collector" in init("--deploy", "pages")

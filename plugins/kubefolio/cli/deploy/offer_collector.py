@@ -11,6 +11,8 @@ from kubefolio.cli.deploy.writers.layout import collector_release, find_values, 
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.settings import Settings
+from kubefolio.facts.base import Missing
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.support.errors import SettingsError
 
@@ -41,6 +43,14 @@ def mention_collector(way: str, settings: Settings, snapshot: str) -> list[Resul
         return []
     command = f"kubefolio init --deploy {way} --collector"
     return [ResultLine("skipped", f"The data gets old until you save it again. To have a CronJob do that: {command}")]
+
+
+def recommend_pod(facts: FactSet) -> list[ResultLine]:
+    """Return the recommendation for an owner who got a collector, if their cluster has Argo CD."""
+    if isinstance(facts.argocd_applications.value, Missing):
+        return []
+    text = "With Argo CD, we recommend a pod instead, which needs no token that can write: --deploy argocd"
+    return [ResultLine("skipped", text)]
 
 
 def _may_need_one(settings: Settings) -> bool:
