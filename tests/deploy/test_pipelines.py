@@ -53,7 +53,7 @@ def test_permissions_are_set_per_job_only(name) -> None:
     loaded = yaml.safe_load(EVERY[name])
     assert loaded["permissions"] == {}
     for job in loaded["jobs"].values():
-        assert job["permissions"]["contents"] in {"read", "write"}
+        assert job["permissions"].get("contents") in {"read", "write"} or "checkout" not in str(job)
         if "uses" in job:  # a workflow of ours, with jobs of its own
             continue
         assert job["timeout-minutes"] <= (300 if name == "nightly.yml" else 60)

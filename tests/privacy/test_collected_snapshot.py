@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 import time_machine
+import yaml
 from click.testing import CliRunner
 
 from kubefolio.cli import main
@@ -149,6 +150,38 @@ def test_a_new_key_keeps_the_collectors_days(monkeypatch, tmp_path):
     git("update-ref", "-d", BRANCH)
     Path("../volume/snapshot.age").unlink()
     collect(3)
+    assert read_days() == (3, [0, 1, 2, 3])
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("site")
+def test_a_new_key_keeps_the_days_in_a_data_repository(monkeypatch, tmp_path):
+    """Takes the guide's steps."""
+    monkeypatch.delenv("CI", raising=False)
+    values = {"git": {"repository": "https://git.example.net/me/site"}, "collector": {"site": "."}}
+    values["collector"]["repository"] = (tmp_path / "data").as_uri()
+    Path("deploy/collector").mkdir(parents=True)
+    Path("deploy/collector/values.yaml").write_text(yaml.safe_dump({"mode": "collector", **values}))
+    git("init", "--bare", tmp_path / "data")
+
+    def collect_there(day):
+        collect(day)
+        git("update-ref", "-d", BRANCH)
+        git("-C", "../branch", "push", tmp_path / "data", "HEAD:refs/heads/snapshots/site")
+        run("diff", "--from", "snapshot.age", "snapshot.age", day=day)
+
+    run("snapshot", "snapshot.age", day=0)
+    collect_there(1)
+    Path("snapshot.age").write_bytes(Path(".git/kubefolio/site.age").read_bytes())
+    (tmp_path / "old-key").write_text(KEY)
+    monkeypatch.delenv(VARIABLE)
+    run("review", "--yes", "--old-key", str(tmp_path / "old-key"), day=2)
+    run("snapshot", "snapshot.age", day=2)
+    said = run("build", "--from", "snapshot.age", day=2, code=1)
+    assert "delete the branch snapshots/site of its data repository" in said
+    git("push", tmp_path / "data", "--delete", "snapshots/site")
+    Path("../volume/snapshot.age").unlink()
+    collect_there(3)
     assert read_days() == (3, [0, 1, 2, 3])
 
 

@@ -118,7 +118,7 @@ class Laptop:
         assert "  Next" in said, said
         for line in re.split("  Next[:\n]", said)[-1].splitlines():
             step = re.split("   +", line.strip())[0]
-            if step != "kubefolio doctor --deploy":  # which fails while a step is left
+            if step.startswith(("git ", "kubectl ", "kubefolio init ")):  # not the DNS record, or doctor again
                 self.run(step, stdin="to-read-site\n" if "kubefolio-git" in step else f"{for_push}\n")
 
     def read_key(self):
@@ -170,6 +170,8 @@ class Collector:
         for volume in pod_of(self.job)["volumes"]:
             self._fill(pod / volume["name"], volume.get("secret"))
         for container in containers_of(self.job):
+            for file in (pod / "snapshot").iterdir():  # the file system can't travel along
+                os.utime(file, (self.world.now.timestamp(), self.world.now.timestamp()))
             read_only = [pod / mount["name"] for mount in container["volumeMounts"] if mount.get("readOnly")]
             before = _list_files(read_only)
             done = self._run_container(container, pod)
