@@ -22,7 +22,7 @@ from kubefolio.cli.terminal.output import ResultLine, count, shorten, show, work
 from kubefolio.collect.assembly import choose_name_filter, make_edition
 from kubefolio.collect.policy import COMPARISON
 from kubefolio.collect.read import ClusterReading, read_clusters, read_example, read_without_saving
-from kubefolio.collect.reading.collected import open_newest
+from kubefolio.collect.reading.collected import has_snapshot, open_newest
 from kubefolio.collect.reading.snapshots import open_snapshot, parse_snapshot
 from kubefolio.collect.recording.collected_history import skim_with_collected
 from kubefolio.collect.recording.history import read_example_history, skim_history
@@ -315,12 +315,11 @@ def _read(project: Project, name: str | None, place: int) -> FactSet | State:
         facts = read_example() if settings.is_example else _read_live(project, told.extend)
         refuse_unread(facts, "there's nothing to compare", told, DEPLOYED)
         return facts
-    kept = (
-        candidate
-        for candidate in (settings.snapshot, name_snapshot(), PRIVATE_FILE)
-        if candidate and Path(candidate).exists()
-    )
-    return open_snapshot(Path(name or next(kept, name_snapshot())), settings.aliases).facts
+    if name:
+        return open_snapshot(Path(name), settings.aliases).facts
+    candidates = map(Path, filter(None, (settings.snapshot, name_snapshot(), PRIVATE_FILE)))
+    last_saved = next(filter(has_snapshot, candidates), Path(name_snapshot()))
+    return open_newest(last_saved, settings.aliases).facts
 
 
 def _read_past(settings: Settings) -> History:
