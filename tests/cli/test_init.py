@@ -147,12 +147,12 @@ def test_a_team_is_asked_for_no_role():
 @pytest.mark.slow
 @pytest.mark.parametrize("way", ["argocd", "pages"])
 def test_enter_chooses_the_one_way_that_the_question_recommends(way):
-    dump = Path("../my home.json").resolve()
-    cluster = json.loads(dump.read_text())
-    cluster["items"].append(thing("argoproj.io/v1alpha1", "Application", "argocd/wiki", {}))
-    dump.write_text(json.dumps(cluster))
+    dump = Path("../dump.json").resolve()
+    application = thing("argoproj.io/v1alpha1", "Application", "argocd/wiki", {"destination": {"namespace": "wiki"}})
+    items = [application, thing("v1", "Namespace", "/wiki")]
+    dump.write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
     write_whole(tried_file(), f"{shlex.quote(str(dump))}\n{way}\n".encode())
-    said = run("init", ".", "--name", "Ann", answers=["", "", "2", *[""] * 6])
+    said = run("init", ".", "--name", "Ann", answers=[""] * 9)
     assert f"We recommend {way}, which Enter chooses." in said
     assert ("the pod needs no token that can write" in said) == (way == "argocd")
     assert find_way() == way

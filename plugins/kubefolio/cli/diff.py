@@ -232,8 +232,8 @@ def _take_redacted_sides(
     """Return the sides with the names that are public today, and save their aliases."""
     settings = project.settings
     fact_sets = [source for source in sources if isinstance(source, FactSet)]
-    if not fact_sets and snapshot.is_file():  # it says which names are public, as it does for a build
-        fact_sets.append(open_snapshot(snapshot, settings.aliases).facts)
+    if not fact_sets and has_snapshot(snapshot):  # it says which names are public, as it does for a build
+        fact_sets.append(open_newest(snapshot, settings.aliases).facts)
     readings = [ClusterReading(Cluster("", facts), has_statements=True) for facts in fact_sets]
     edition = make_edition(readings, project.with_settings(edition="public"), COMPARISON)
     redacted = iter(edition.clusters)  # all are redacted first, since only then is it known what's hidden

@@ -20,13 +20,14 @@ from kubefolio.sources.gitops.files import git
 from kubefolio.support.errors import GitopsError, KubefolioError, SnapshotError
 from kubefolio.support.files import write_whole
 from kubefolio.support.programs import run
+from kubefolio.support.terminal import is_owners_computer
 
 _TIMEOUT_S = 20
 
 
 def refresh_data() -> None:
     """Fetch the collector's snapshot, if the site has a data repository. If that fails, the last copy stays."""
-    if os.environ.get("CI"):  # a step of the pipeline has fetched it, with a token that only that step gets
+    if not is_owners_computer():  # a step of the pipeline has fetched it, with a token that only that step gets
         return
     with suppress(KubefolioError, OSError):  # `doctor --deploy` reports it
         if url := read_data_repository():
