@@ -46,7 +46,7 @@ def test_a_build_for_nginx_names_the_page_and_keeps_what_the_chart_allows(tmp_pa
     site.write("kubefolio-deploy/values.yaml", f"contentSecurityPolicy: {{img-src: ['{OTHER}']}}")
     output = site.succeed("build", "--into=www")
     assert "show/index.html: the Content-Security-Policy of `kubefolio build` blocks inline styles" in output
-    assert f"blocks {OTHER}" not in output
+    assert "other sites" not in output
     assert f'content_security_policy: {{"img-src": ["{OTHER}"], "style-src": ["{INLINE}"]}}' in output
 
 

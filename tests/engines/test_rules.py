@@ -75,10 +75,10 @@ def test_a_mistake_on_a_page_stops_the_build(site, path, text, reason):
 
 
 @pytest.mark.slow
-def test_an_exception_that_is_no_longer_needed_stops_the_build(site):
+def test_an_exception_that_is_no_longer_needed_only_warns(site):
     exempt = {"file": "index.html", "kind": "email", "value": "me@example.org", "reason": "my address"}
     site.configure(snapshot="saved.json", exempt=[exempt])
-    assert "no longer needed" in site.refuse("build")
+    assert "no longer needed" in site.succeed("build")
 
 
 def test_private_data_stops_even_a_site_that_stays_online(site):

@@ -10,7 +10,7 @@ import yaml
 
 from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
-from tests.model.manifests import deployment, thing
+from tests.model.manifests import deployment, service, thing
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_cache")]
 
@@ -23,8 +23,8 @@ def on_pre_build(config):
 LIVE = {"kubernetes": {"dump": "../dump.json"}}
 
 
-def dump(nodes=3, uid="first"):
-    items = [thing("v1", "Namespace", "/kube-system", uid=uid), deployment("jellyfin/jellyfin")]
+def dump(*objects, nodes=3, uid="first"):
+    items = [thing("v1", "Namespace", "/kube-system", uid=uid), deployment("jellyfin/jellyfin"), *objects]
     items += [thing("v1", "Node", f"/loft-nuc-0{number}") for number in range(nodes)]
     Path("../dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}))
 
@@ -169,3 +169,23 @@ def test_doctor_and_init_lead_an_edited_pipeline_to_the_flag(site, way, file):
         assert re.search(
             rf"{file}:\d+: a missed claim stops .* Add --unattended", " ".join(site.run(*command).output.split())
         )
+
+
+def test_the_sites_own_route_and_application_stop_nothing_and_are_no_news(site):
+    configure_mkdocs(site, site_url="https://docs.arken.dev/")
+    site.write("docs/index.md", "# Home\n\nSee https://arken.dev, and deploy to my-app.arken.dev.\n")
+    build = deploy(site, "image")
+    site.succeed("snapshot")
+    site.succeed(*build)
+    rule = {"host": "docs.arken.dev", "http": {"paths": [{"backend": {"service": {"name": "web"}}}]}}
+    route = thing("networking.k8s.io/v1", "Ingress", "web/web", {"rules": [rule]})
+    dump(deployment("web/web"), service("web/web"), route)
+    assert "!" not in site.succeed("snapshot") + site.succeed(*build)
+    assert "docs.arken.dev" in Path("../www/current/site/index.html").read_text()
+
+
+def test_all_that_the_content_security_policy_blocks_is_one_warning(site):
+    site.write("docs/index.md", '# Home\n\n![A](https://a.example.org/a.png)\n\n<p style="color: red">Text</p>')
+    site.write("docs/film.md", '# Film\n\n<iframe src="https://b.example.org/"></iframe>')
+    (warning,) = re.findall(r"! (.*)", site.succeed("build", "--unattended"))
+    assert all(part in warning for part in ("film/index.html", "inline styles", "a.example.org", "b.example.org"))

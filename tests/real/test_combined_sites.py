@@ -114,7 +114,7 @@ def test_each_feature_works_or_the_build_says_what_to_change(tmp_path, name, loo
         page.on("console", lambda line: "Content Security Policy" in line.text and errors.append(line.text))
         for visit in filter(None, map(VISITS.get, SITES[name])):
             visit(page, url, find_prefix(look=look))
-            if "blocks attributes such as onclick" in outcome.output:  # panzoom's, which turns off the context menu
+            if "attributes such as onclick" in outcome.output:  # panzoom's, which turns off the context menu
                 errors[:] = [error for error in errors if "inline event handler" not in error]
             assert errors == [], visit.__name__
 

@@ -21,7 +21,7 @@ _KEYWORDS = {("style-src", INLINE): "inline styles", ("script-src", INLINE): "at
 
 
 def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated: Sequence[str]) -> Iterator[Problem]:
-    """Yield advice on what the Content-Security-Policy blocks in a built site, and the setting that allows it."""
+    """Yield one warning of what the Content-Security-Policy blocks in a built site, with the setting that allows it."""
     if not measured.site.look and policy.nginx_allows is None:
         return
     allowed = measured.settings.content_security_policy or policy.nginx_allows or {}
@@ -30,18 +30,16 @@ def judge_blocked(measured: MeasuredSite, policy: Policy, site: Path, generated:
         blocked.pop(("style-src", INLINE), None)
     if not blocked:
         return
-    lines = []
-    for (directive, source), files in blocked.items():
-        more = f" and {len(files) - _NAMED_FILES} more" if len(files) > _NAMED_FILES else ""
-        place = ", ".join(files[:_NAMED_FILES]) + more
-        what = _KEYWORDS.get((directive, source), source)
-        lines.append(f"{place}: the Content-Security-Policy of `kubefolio build` blocks {what}")
-    yield from (Problem(Severity.ADVICE, line) for line in dict.fromkeys(lines))
+    files = sorted({file for with_source in blocked.values() for file in with_source})
+    more = f" and {len(files) - _NAMED_FILES} more" if len(files) > _NAMED_FILES else ""
+    place = ", ".join(files[:_NAMED_FILES]) + more
+    kinds = dict.fromkeys(_KEYWORDS.get(rule, "content from other sites") for rule in blocked)  # the setting names them
+    text = f"{place}: the Content-Security-Policy of `kubefolio build` blocks {' and '.join(kinds)}"
     config = locate_config(measured.project.config_file)
     separator = " = " if config.suffix == ".toml" else ": "
     setting = json.dumps(add_sources(allowed, blocked), separators=(", ", separator))
     step = f"To allow that, give the kubefolio plugin this option in {config.name}"
-    yield Problem(Severity.ADVICE, f"{step}: {_OPTION}{separator}{setting}")
+    yield Problem(Severity.ADVICE, text, remedy=f"{step}: {_OPTION}{separator}{setting}")
 
 
 def render_preview_policy(policy: Policy, allowed: Sources) -> str:

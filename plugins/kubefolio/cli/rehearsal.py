@@ -9,6 +9,7 @@ from contextlib import redirect_stdout
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import get_args
 
 from kubefolio.authoring.own_texts import read_own_words
 from kubefolio.cli.engine import load_engine
@@ -22,14 +23,14 @@ from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.steps import SiteFacts
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.files import write_whole
-from kubefolio.support.problems import Severity
+from kubefolio.support.problems import OwnFilesAdvice, Severity
 
 _LACKS_PACKAGE = re.compile("is not installed|Unrecognised theme|No module named|Could not find installed pluglet")
 """How MkDocs, Python and mkdocs-macros say so."""
 
 
 def rehearse_build(site: OwnSite) -> list[ResultLine]:
-    """Return what would stop a strict build, apart from its sources."""
+    """Return what would stop a strict build, apart from its sources, and the advice on the owner's files."""
     if not site.build.left_out.docs.is_dir():
         return []
     if find_missing_here(site.settings.engine) or not _has_our_plugin(site):
@@ -51,11 +52,9 @@ def rehearse_build(site: OwnSite) -> list[ResultLine]:
     findings = []
     for problem in rehearsal.log.reported:
         finding = ResultLine.of(problem, "error", "Pages")
-        # Git's plugins warn of a page until it's committed, so also when its author checks it.
-        is_about_git = problem.text.startswith("[git-")
         if problem.severity is Severity.LEAK:
             findings.append(replace(finding, next="kubefolio review  # to publish what you don't remove"))
-        elif is_about_git or problem.cause == "ambiguous-text":
+        elif problem.cause in get_args(OwnFilesAdvice):
             findings.append(replace(finding, level="warning"))
         elif STRICT.stops_at(problem):  # during an outage, correct links lead nowhere
             findings.append(finding if is_read else replace(finding, level="unverified"))

@@ -1,6 +1,6 @@
 """Tell the owner which applications a public site shows for the first time."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from pathlib import Path
 
@@ -34,7 +34,7 @@ def announce_newcomers(cluster: Cluster, project: Project) -> Iterator[Problem]:
     with suppress(OSError):  # the history still tells
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_whole(file, "\n".join(sorted(named)).encode())
-    for line in describe_newcomers(before, named):
+    for line in describe_newcomers(before, named, project.settings.decisions.deployment):
         yield Problem(Severity.ADVICE, line, cluster=cluster.name, is_counted=False)
 
 
@@ -53,9 +53,9 @@ def list_recorded(state: State) -> set[str] | None:
     return None if state.applications is None else {name.partition(" (")[0] for name in state.applications}
 
 
-def describe_newcomers(before: set[str] | None, named: set[str] | None) -> Iterator[str]:
-    """Yield one line with the names that are new, if any is."""
-    if before is not None and named and (new := sorted(named - before)):
+def describe_newcomers(before: set[str] | None, named: set[str] | None, deployment: Collection[str]) -> Iterator[str]:
+    """Yield one line with the names that are new, if any is. Those of the site's own `deployment` are no news."""
+    if before is not None and named and (new := sorted(named.difference(before, deployment))):
         parts = list(filter(if_public, new))
         aliased = len(new) - len(parts)
         if len(parts) > _MAX_NAMES:

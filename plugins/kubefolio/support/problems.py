@@ -13,7 +13,9 @@ SourceFailure = Literal["failed", "unreachable", "unknown-context", "unknown-ref
 """What's wrong with a source. After `chart` and `tunnel`, the rest of it is still read."""
 PreviewNews = Literal["serving", "reloaded", "metrics-pending", "metrics-read"]
 """What a preview notes as it goes on. The subject of `serving` is its URL."""
-Cause = Literal["", "takeover", "unknown-name", "unchecked-claim", "ambiguous-text"] | SourceFailure | PreviewNews
+OwnFilesAdvice = Literal["ambiguous-text", "tidy-up"]
+"""Advice on the owner's pages and options. `check` lists it, although it stops no build."""
+Cause = Literal["", "takeover", "unknown-name", "unchecked-claim"] | OwnFilesAdvice | SourceFailure | PreviewNews
 
 
 class Severity(IntEnum):

@@ -138,7 +138,7 @@ def add_pages(files: Files, config: MkDocsConfig, build: Build) -> bool:
     notes = {page: files.get_file_from_path(note) for page, note in links.notes.by_page.items()}
     for path in links.notes.paths:
         files.remove(files.src_uris[path])
-    build.prose.warnings += links.notes.mistakes
+    links.doubts += links.notes.mistakes
     taken = {file.dest_uri: file.src_uri for file in files}
     for generated in build.made:
         # As bytes, which no system changes: facts.json may be signed.

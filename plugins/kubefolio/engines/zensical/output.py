@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
+from kubefolio.engines.others_warnings import judge_others_warning
 from kubefolio.support.problems import Problem, Severity
 
 WARNING = re.compile(r"Warning: (.+)\n\W*([^:]+):(\d+):(\d+)")
@@ -18,7 +19,7 @@ OUTPUTS = (1, 2)
 
 
 def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) -> Iterator[Problem]:
-    """Yield a fault with page, link and reason for each warning. Its line isn't the owner's: we add front matter.
+    """Yield a problem with page, link and reason for each warning. Its line isn't the owner's: we add front matter.
 
     Anchors can't be judged while metrics are pending, since their charts bring some.
     """
@@ -29,7 +30,7 @@ def list_broken_links(printed: str, docs: Path, *, with_anchors: bool = True) ->
         line = "".join(lines[int(line_number) - 1 : int(line_number)])
         # Zensical counts in the text that macros have rendered, so the place may have something else.
         link = _LINK.match(line, int(column) - 1)
-        yield Problem(Severity.FAULT, f"{link[0] if link else 'a link'}: {text}", f"docs/{file}")
+        yield judge_others_warning(Problem(Severity.FAULT, f"{link[0] if link else 'a link'}: {text}", f"docs/{file}"))
 
 
 @contextmanager
