@@ -10,6 +10,7 @@ from pathlib import Path
 
 import click
 
+from kubefolio.cli.deploy.fetch_data import refresh_data
 from kubefolio.cli.deploy.hook import is_hook_installed
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.pushing.advice import explain_commit, explain_push, list_blockers
@@ -63,6 +64,7 @@ def _check_push(repository: Clone, folder: Path, remote: Remote, updates: Sequen
     try:
         # The branch on disk may lack the site.
         with chdir(folder if folder.is_dir() else repository.top), override(edition="public", sources=[]):
+            refresh_data()  # away from the cluster, only the collector knows its new names
             report = judge_push(repository, load_project(Path(os.path.relpath(folder / CONFIG))), push)
     except KubefolioError as error:
         findings = [ResultLine.of(problem, "error") for problem in error.problems]

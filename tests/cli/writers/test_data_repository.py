@@ -134,7 +134,19 @@ def test_a_missing_or_empty_repository_has_a_clear_outcome(set_up, host, tmp_pat
     git("init", tmp_path / "host" / DATA)
     empty = fetch()
     assert (empty.returncode, empty.stdout) == (0, "The collector hasn't pushed yet\n")
-    assert [finding.text for finding in check()] == [f"{DATA} is public, so CI needs no token to read it"]
+    assert [finding.text for finding in check()] == [f"{DATA} asks for no login, so CI needs no token to read it"]
+
+
+def test_on_gitlab_doctor_creates_the_repository_and_lets_the_job_token_read_it(set_up, host, tmp_path):
+    set_up("pages", "gitlab.com")
+    git("remote", "set-url", "origin", f"{host}/me/notes")
+    (finding,) = check()
+    assert finding.next.startswith(f"glab repo create {DATA} --private --readme\n")
+    git("init", tmp_path / "host" / DATA)
+    (tmp_path / "host" / DATA / "private").touch()
+    git("remote", "set-url", "origin", f"{host.replace('://', '://me:to-read@')}/me/notes")
+    (finding,) = check()
+    assert finding.text.endswith("Job token permissions, add me/notes")
 
 
 @pytest.mark.parametrize("kind", ["link", "folder", "submodule", "plain", "empty", "huge"])

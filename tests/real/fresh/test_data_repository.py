@@ -35,7 +35,7 @@ def laptop(start_apiserver, servers, tmp_path):
     (laptop.site / "mkdocs.yml").write_text(yaml.safe_dump(config))
     laptop.run("rm -r .github Dockerfile .dockerignore requirements.txt")
     laptop.run(f"git init; git remote add origin {host}/{SITE}; git add .; git commit -m Notes")
-    laptop.run(f"git push --set-upstream origin main; {INIT} --from - --collector; kubefolio review --yes")
+    laptop.run(f"git push --set-upstream origin main; {INIT} --from - --collector --hook; kubefolio review --yes")
     return laptop
 
 

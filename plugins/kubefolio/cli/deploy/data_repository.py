@@ -110,7 +110,7 @@ def _check_reader(url: str, site: SiteRepository) -> ResultLine:
     """Return whether CI may read the repository. Only GitHub is asked, through its own command."""
     name = name_project(url)
     if not git.asks_for_login(url):
-        return ResultLine("ok", f"{name} is public, so CI needs no token to read it", _AREA)
+        return ResultLine("ok", f"{name} asks for no login, so CI needs no token to read it", _AREA)
     if site.is_gitlab:
         text = f"not checked: {name} is private, so CI's job token needs access.\n"
         text += f"In its Settings > CI/CD > Job token permissions, add {name_project(site.url)}"
