@@ -214,7 +214,7 @@ def _list_files(folders):
 
 
 class Runner:
-    """CI, which remembers nothing and can't read the cluster. Its Python has the packages of these tests."""
+    """CI, which only remembers its cache and can't read the cluster. Its Python has the packages of these tests."""
 
     def __init__(self, world, url, key, workflow):
         """Create its Python."""
@@ -225,6 +225,8 @@ class Runner:
         self.clone = world.folder / "runner/clone"
         self.index = world.folder / "index"
         self.python = world.folder / "python"
+        self.event = world.folder / "event.json"
+        self.cache = {}
         subprocess.run([sys.executable, "-m", "venv", self.python], check=True)
         (packages,) = self.python.glob("lib/*/site-packages")
         (packages / "tests.pth").write_text(f"import site; site.addsitedir({sysconfig.get_path('purelib')!r})\n")
@@ -241,7 +243,9 @@ class Runner:
         assert job["steps"][0]["with"]["fetch-depth"] == 0
         usual = {"PATH": f"{self.python}/bin:{os.environ['PATH']}", "CI": "true"}
         usual |= {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(self.index)}
+        usual["GITHUB_EVENT_PATH"] = str(self.event)
         for step in job["steps"]:
+            self._use_cache(step)
             if "run" not in step or re.search("docker|apt-get", step["run"]):
                 continue
             variables = {name: self._fill_in(value) for name, value in step.get("env", {}).items()}
@@ -252,18 +256,31 @@ class Runner:
                 break
         return done
 
+    def _use_cache(self, step):
+        """Do what a step with one of GitHub's actions for the cache does."""
+        action = step.get("uses", "").partition("@")[0]
+        file = self.clone / step.get("with", {}).get("path", "")
+        if action == "actions/cache/save":
+            self.cache[file] = file.read_bytes()
+        elif action == "actions/cache/restore" and file in self.cache:
+            file.parent.mkdir()
+            file.write_bytes(self.cache[file])
+
     def _fill_in(self, value):
         value = re.sub(r"\$\{\{ secrets\.(\w+) }}", lambda name: self.secrets.get(name[1], ""), value)
         return value.replace("${{ steps.pages.outputs.base_url }}", "https://notes.example.net")
 
 
-def publish_extension(index, version):
+def publish_extension(index, version, warning=""):
     """Add a release of a Markdown extension to the index. It puts its version below each page."""
     module = f"""\
+import logging
 from markdown import Extension, postprocessors
 
 class Stamp(postprocessors.Postprocessor):
     def run(self, text):
+        if {warning!r}:
+            logging.getLogger("mkdocs.plugins.page_stamp").warning({warning!r})
         return text + "<p>Stamped by release {version}</p>"
 
 class Stamping(Extension):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from datetime import UTC, datetime, timedelta
 
@@ -48,6 +49,18 @@ def application(name):
     ]
 
 
+def back_up(time, phase):
+    """Return a night's run of Velero's schedule, which saves Jellyfin's volume if it completes."""
+    name = f"nightly-{time:%Y%m%d}"
+    status = {"phase": phase, "completionTimestamp": f"{time:%Y-%m-%dT%H:%M:%SZ}"}
+    labels = {"velero.io/schedule-name": "nightly"}
+    run = thing("velero.io/v1", "Backup", f"velero/{name}", {"snapshotMoveData": True}, status=status, labels=labels)
+    source = {"sourceNamespace": "jellyfin", "sourcePVC": "config"}
+    owners = [{"apiVersion": "velero.io/v1", "kind": "Backup", "name": name, "uid": "1"}]
+    upload = thing("velero.io/v2alpha1", "DataUpload", f"velero/{name}", source, status=status, ownerReferences=owners)
+    return [run, upload]
+
+
 class _Month:
     """The owner's site, and what happens to it."""
 
@@ -87,9 +100,21 @@ class _Month:
     def publish(self):
         done = self.runner.attempt()
         assert done.returncode == 0, done.stdout
-        self.world.run(f"rm -rf ./*; cp -R {self.runner.clone}/site/. .", self.served, self.served)
+        self._deploy()
         assert not self.search(">This data is"), "the notice of old data"
         assert not self.search(NEW_NODE)
+
+    def publish_and_tell(self):
+        """Run CI, which must get as far as its last step. Return the lines with which that fails."""
+        done = self.runner.attempt()
+        assert ".kubefolio-alerts/message" in done.args[-1], done.stdout
+        self._deploy()
+        told = re.findall("^- (.+)", done.stdout, re.MULTILINE)
+        assert bool(done.returncode) == bool(told), done.stdout
+        return told
+
+    def _deploy(self):
+        self.world.run(f"rm -rf ./*; cp -R {self.runner.clone}/site/. .", self.served, self.served)
 
     def get(self, path):
         return urllib3.request("GET", f"{self.url}/{path}").data.decode().replace("&#46;", ".")
@@ -136,12 +161,15 @@ class _Month:
         self.publish()
         assert "2.2.13" in self.get("cluster/applications/miniflux/")
 
+    def hide(self, name):
+        assert self.search(name)
+        decisions = yaml.safe_load((self.site / "public.yml").read_text())
+        decisions["names"]["hide"] = [name]
+        (self.site / "public.yml").write_text(yaml.safe_dump(decisions))
+
     def hide_name(self):
         self.collector.run()
-        assert self.search("navidrome")
-        decisions = yaml.safe_load((self.site / "public.yml").read_text())
-        decisions["names"]["hide"] = ["navidrome"]
-        (self.site / "public.yml").write_text(yaml.safe_dump(decisions))
+        self.hide("navidrome")
         self.push()
         self.publish()  # before the collector's next run
         assert not self.search("navidrome")
@@ -221,3 +249,52 @@ def test_the_served_site_follows_the_cluster_for_a_month(month, days_between_bui
     past = read_site(settings, world.now).clusters[0].past
     assert {state.at.date() for state in past} == {first_day.date() + timedelta(days=day) for day in range(DAYS + 1)}
     assert {change.after for change in past.upgrades} == {f"10.11.{day}" for day in range(1, DAYS + 1)}
+
+
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("way", ["pages", pytest.param("own", marks=pytest.mark.nightly)])
+def test_a_bad_month_stays_true_and_fails_one_job_for_each_incident(month):
+    """In the good month above, no job fails apart from the one with a leak."""
+    world = month.world
+    first_day = world.now
+    month.runner.event.write_text(json.dumps({"repository": {"private": True}}))
+    (month.site / "claims.yml").write_text("- {id: small, says: One node, measure: nodes.total, expect: '== 1'}\n")
+    (month.site / "docs/rack.md").write_text("# The rack\n\nIt has [one node](claim:small).\n")
+    config = month.site / "mkdocs.yml"
+    config.write_text(config.read_text() + "markdown_extensions: [page_stamp]\n")
+    month.push()
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "5Gi"}}}
+    volume = thing("v1", "PersistentVolumeClaim", "jellyfin/config", claim, status={"phase": "Bound"})
+    schedule = thing("velero.io/v1", "Schedule", "velero/nightly", {"schedule": "0 3 * * *"})
+    world.cluster.create_many([thing("v1", "Namespace", "/velero"), volume, schedule])
+
+    told = {}
+    for day in range(1, DAYS + 1):
+        world.now = first_day + timedelta(days=day)
+        world.cluster.create_many(back_up(world.now, "Failed" if day in range(3, 9) else "Completed"))
+        if day == 8:
+            world.cluster.create_many([node(NEW_NODE)])
+        if day == 12:
+            month.hide("navidrome")
+            publish_extension(world.folder / "index", "2.0", warning="an option is deprecated")
+            (month.site / "requirements.txt").write_text("mkdocs-material\npage-stamp==2.0\n")
+            month.push("--no-verify")
+        if day in (1, 3, 8, 12, 30):  # it's dead between the last two
+            month.collector.run()
+        elif day not in (14, 21):
+            continue
+        told[day] = " ".join(month.publish_and_tell())
+
+        (verdict,) = json.loads(month.get("cluster/evidence.json"))["claims"]
+        assert verdict["verdict"] == ("holds" if day < 8 else "fails")
+        assert ("not true today" in month.get("rack/")) == (day >= 8)
+        assert ("Stamped by release 2.0" in month.get("rack/")) == (day >= 12)
+        assert bool(month.search("navidrome")) == (day < 12)
+        assert not month.search(NEW_NODE)
+        assert not month.search("fails or is late")
+
+    assert [day for day in told if told[day]] == [3, 8, 14]
+    assert re.search(r"the backup of the volume jellyfin/\S+ fails", told[3])
+    assert told[8].startswith("claims.yml:1: claim 'small' failed: expected == 1, found 2")
+    assert "backup" not in told[8]
+    assert told[14].endswith("old, more than 'max_age' allows. Check your collector: kubefolio doctor --deploy")
