@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from kubefolio.config.project import Project
-from kubefolio.pipeline.alerts import survey_site
+from kubefolio.pipeline.alerts import find_alerts
 from kubefolio.pipeline.build import Build
 from kubefolio.privacy.aliases import KEY, KEY_FILE, has_key, is_key_empty, read_key
 from kubefolio.privacy.encryption import is_strong
@@ -27,14 +27,14 @@ def refuse_published_alerts(folder: Path, project: Project, site: Path) -> None:
 
 def write_pod_alerts(build: Build, into: Path) -> None:
     """Write the alerts of the site that `into` has begun to serve. There, all data is expected to be fresh."""
-    survey = survey_site(build, refreshed=[cluster.name for cluster in build.edition.clusters])
-    write_for_pod(survey, into / "current", earlier=into / "previous")
+    state = find_alerts(build, refreshed=[cluster.name for cluster in build.edition.clusters])
+    write_for_pod(state, into / "current", earlier=into / "previous")
 
 
 def write_ci_alerts(build: Build, folder: Path) -> None:
     """Write the message and the memory of a finished build into a folder."""
-    survey = survey_site(build, refreshed=set(_list_collected(build)))
-    write_for_ci(survey, folder, _find_secret(build), is_log_private=is_repository_private())
+    state = find_alerts(build, refreshed=set(_list_collected(build)))
+    write_for_ci(state, folder, _find_secret(build), is_log_private=is_repository_private())
 
 
 def _list_collected(build: Build) -> Iterator[str]:

@@ -19,7 +19,7 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.model.data.backups import Backups, find_backups
 from kubefolio.model.verdict import NotKnown
 from kubefolio.pipeline.build import Build
-from kubefolio.publish.alerts import Alert, Survey, Topic
+from kubefolio.publish.alerts import Alert, AlertState, Topic
 from kubefolio.rendering.components.links import CHECKS
 from kubefolio.rendering.components.notice import PageOptions, describe_old_facts
 from kubefolio.support.terminal import plain
@@ -27,23 +27,23 @@ from kubefolio.support.terminal import plain
 _TO_SEE_BACKUPS = "To see why, run 'kubefolio serve', and open the Checks page"
 
 
-def survey_site(build: Build, refreshed: Collection[str]) -> Survey:
+def find_alerts(build: Build, refreshed: Collection[str]) -> AlertState:
     """Return what's wrong on a site that an engine has built.
 
     `refreshed` names the clusters whose data should renew itself. A snapshot that's saved by hand is expected to age.
     """
-    survey = Survey()
+    state = AlertState()
     if build.edition.facts.example:  # the demo has faults on purpose
-        return survey
+        return state
     for verdict in build.prose.verdicts.values():
-        _add_claim(survey, verdict)
+        _add_claim(state, verdict)
     for cluster in build.edition.clusters:
-        _add_backups(survey, cluster, build.site)
+        _add_backups(state, cluster, build.site)
         if cluster.name in refreshed:
-            _add_age(survey, cluster, build.site)
+            _add_age(state, cluster, build.site)
     if build.site.is_private:
-        survey.alerts = [replace(alert, public_message="") for alert in survey.alerts]
-    return survey
+        state.alerts = [replace(alert, public_message="") for alert in state.alerts]
+    return state
 
 
 def is_missed(verdict: ClaimResult) -> bool:
@@ -52,19 +52,19 @@ def is_missed(verdict: ClaimResult) -> bool:
     return verdict.outcome == "fails" and (claim.severity == "fail" or claim.is_target or claim.is_result)
 
 
-def _add_claim(survey: Survey, verdict: ClaimResult) -> None:
+def _add_claim(state: AlertState, verdict: ClaimResult) -> None:
     claim = verdict.claim
     # A row's ID is its position, which changes if the owner adds a row above it.
     topic = Topic("claim", subject=f"{claim.place.file}: {claim.says}" if claim.is_result else claim.id)
     if is_missed(verdict):
         what = "the target" if claim.is_target or claim.is_result else "the claim"
         message = f"{claim.place}: {describe(verdict)}. Repair the cause, or change {what}"
-        survey.alerts.append(Alert(topic, message, message))  # every site has it in evidence.json
+        state.alerts.append(Alert(topic, message, message))  # every site has it in evidence.json
     elif verdict.outcome == "cannot-tell":
-        survey.undecided.add(topic)
+        state.undecided.add(topic)
 
 
-def _add_backups(survey: Survey, cluster: Cluster, site: PageOptions) -> None:
+def _add_backups(state: AlertState, cluster: Cluster, site: PageOptions) -> None:
     """Add the volumes whose backups fail or have stopped, and the schedules whose last run has failed."""
     backups = find_backups(cluster.facts)
     prefix = f"{cluster.name}: " if cluster.name else ""
@@ -76,19 +76,19 @@ def _add_backups(survey: Survey, cluster: Cluster, site: PageOptions) -> None:
         if backups.answer(volume).is_in_trouble or backups.archiving_fails_since(volume):
             message = f"{prefix}the backup of the volume {plain(topic.subject)} fails or is late. {_TO_SEE_BACKUPS}"
             nameless = f"{prefix}the backup of a volume fails or is late. {_TO_SEE_BACKUPS}"
-            survey.alerts.append(Alert(topic, message, nameless if _shows_trouble(site, backups, volume) else ""))
+            state.alerts.append(Alert(topic, message, nameless if _shows_trouble(site, backups, volume) else ""))
         elif isinstance(backups.judge_working(volume), NotKnown):
-            survey.undecided.add(topic)
+            state.undecided.add(topic)
 
     for run in backups.list_newest_runs():  # a schedule may have no volume to save
         if not run.is_complete:
             message = f"{prefix}the last run of the backup '{plain(run.by)}' failed. Look at its log in {run.tool}"
-            survey.alerts.append(Alert(Topic("backup", cluster.name, run.by), message))
+            state.alerts.append(Alert(Topic("backup", cluster.name, run.by), message))
 
     # A kind that's never read, such as a forbidden one, mustn't keep every alert from ending.
     has_failed_reading = any(map(is_failure, (*backups.unread.values(), *backups.unread_failures.values())))
     if has_failed_reading or isinstance(cluster.facts.volume_claims.value, Missing):
-        survey.undecided.add(Topic("backup", cluster.name))
+        state.undecided.add(Topic("backup", cluster.name))
 
 
 def _shows_trouble(site: PageOptions, backups: Backups, volume: VolumeClaim) -> bool:
@@ -98,11 +98,11 @@ def _shows_trouble(site: PageOptions, backups: Backups, volume: VolumeClaim) -> 
     return has_row and bool(is_counted or site.shows_gaps)
 
 
-def _add_age(survey: Survey, cluster: Cluster, site: PageOptions) -> None:
+def _add_age(state: AlertState, cluster: Cluster, site: PageOptions) -> None:
     topic = Topic("data", cluster.name)
     if age := describe_old_facts((cluster,), site):
         step = "To see why: kubefolio doctor" if cluster.is_live else "Check your collector: kubefolio doctor --deploy"
         message = f"{age}. {step}"
-        survey.alerts.append(Alert(topic, message, message))
+        state.alerts.append(Alert(topic, message, message))
     elif not observation_times(cluster.facts):
-        survey.undecided.add(topic)
+        state.undecided.add(topic)

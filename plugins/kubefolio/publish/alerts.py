@@ -52,7 +52,7 @@ class Alert:
 
 
 @dataclass
-class Survey:
+class AlertState:
     """What a build knows to be wrong, and what it can't tell. An alert about anything else has ended."""
 
     alerts: list[Alert] = field(default_factory=list)
@@ -65,15 +65,15 @@ class Survey:
         return {topic for topic in topics if topic in possible or topic._replace(subject="") in self.undecided}
 
 
-def write_for_ci(survey: Survey, folder: Path, secret: bytes, *, is_log_private: bool) -> None:
+def write_for_ci(state: AlertState, folder: Path, secret: bytes, *, is_log_private: bool) -> None:
     """Update the memory in a folder, and write the message about the alerts that it didn't have.
 
     Without a memory that `secret` opens, every alert is new: to tell twice is better than never.
     """
     remembered = _parse_topics(decrypt_padded(read_if_there(folder / MEMORY) or b"", secret))
-    told = survey.select_lasting(remembered)
+    told = state.select_lasting(remembered)
     news = []
-    for alert in survey.alerts:
+    for alert in state.alerts:
         message = alert.message if is_log_private else alert.public_message
         if message and alert.topic not in remembered:
             news.append(f"- {message}")
@@ -95,9 +95,9 @@ def is_repository_private() -> bool:
     return False
 
 
-def write_for_pod(survey: Survey, generation: Path, earlier: Path) -> None:
+def write_for_pod(state: AlertState, generation: Path, earlier: Path) -> None:
     """Write the open alerts beside a pod's new site. `earlier` is the folder of the generation that it replaces."""
-    topics = survey.select_lasting(read_of_pod(earlier)) | {alert.topic for alert in survey.alerts}
+    topics = state.select_lasting(read_of_pod(earlier)) | {alert.topic for alert in state.alerts}
     write_whole(generation / _OF_POD, msgspec.json.encode(sorted(topics)))
 
 

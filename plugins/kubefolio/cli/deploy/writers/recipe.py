@@ -98,11 +98,12 @@ def list_site_pipelines(repository: SiteRepository) -> list[Path]:
 
 
 def _name_last_of_jobs(workflow: Path) -> str:
-    """Return the last job of a GitHub workflow that has several; otherwise nothing."""
+    """Return the last job of a GitHub workflow that waits for another, and so may publish; empty if none does."""
     with suppress(KubefolioError):  # another CI's file needn't be YAML
         jobs = read_config_file(workflow).get("jobs")
-        if isinstance(jobs, dict) and len(jobs) > 1:
-            return str(list(jobs)[-1])
+        for name, job in reversed(jobs.items() if isinstance(jobs, dict) else ()):
+            if isinstance(job, dict) and job.get("needs"):
+                return str(name)
     return ""
 
 
