@@ -5,6 +5,7 @@ import json
 import pytest
 from bs4 import BeautifulSoup
 
+from kubefolio.collect.recording.stored_history import read_lines
 from kubefolio.integrations import KINDS
 from tests.engines.sites import SmallSite
 from tests.model.manifests import deployment
@@ -29,7 +30,7 @@ def build(site, day, objects=(), names="{others: publish}", unread=(), **options
     site.configure(sources={"kubernetes": {"dump": "dump"}}, only=["delivery"], **options)
     site.write("public.yml", f"names: {names}")
     site.succeed("build")
-    assert len(site.read("history.jsonl").splitlines()) == day + 1
+    assert len(read_lines(site.folder / "history.jsonl")) == day + 1
     page = BeautifulSoup(site.read("site/delivery/index.html"), "html.parser")
     return [" ".join([*line.stripped_strings][1:]) for line in page.select("#added-and-removed li")]
 
