@@ -98,7 +98,7 @@ def test_the_steps_lead_to_the_address_which_is_looked_up_last(computer):
     assert steps == [f"add {HOST} to DNS"]
 
 
-@pytest.mark.parametrize(("file", "text"), [("snapshot.age", '{"x'), ("docs/more.md", "[x](missing.md)")])
+@pytest.mark.parametrize(("file", "text"), [("snapshot.age", '{"x'), ("docs/more.md", "[x](claim:missing)")])
 def test_a_site_for_pages_that_would_not_build_in_ci_is_not_looked_up(computer, file, text):
     site = create_site(computer, "--deploy", "pages", "--address", HOST)
     prepare(computer, site, "snapshot", "--from", "../home.json")
