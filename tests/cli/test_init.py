@@ -478,3 +478,9 @@ def test_choosing_pages_at_the_prompt_leaves_no_address_to_answer():
     said = run("init", ".", "--name", "Ann", answers=["", "pages", "2", "", "", ""])
     assert Path(".github").exists()
     assert "Not answered" not in said
+
+
+def test_deploy_without_a_way_recommends_one():
+    result = CliRunner().invoke(main, ["init", "--deploy"])
+    assert result.exit_code == 2
+    assert "With Argo CD, we recommend a pod" in result.output

@@ -171,6 +171,14 @@ def test_doctor_and_init_lead_an_edited_pipeline_to_the_flag(site, way, file):
         )
 
 
+def test_doctor_says_that_an_edited_pipeline_tells_nothing(site):
+    deploy(site, "pages")
+    file = ".github/workflows/site.yml"
+    assert "won't tell you" not in site.run("doctor").output
+    site.write(file, re.sub(r" --alerts \S+", "", site.read(file)))
+    assert "remove this file, and run: kubefolio init --deploy pages" in " ".join(site.run("doctor").output.split())
+
+
 def test_the_sites_own_route_and_application_stop_nothing_and_are_no_news(site):
     configure_mkdocs(site, site_url="https://docs.arken.dev/")
     site.write("docs/index.md", "# Home\n\nSee https://arken.dev, and deploy to my-app.arken.dev.\n")
