@@ -44,7 +44,6 @@ def has_result():
     [
         ({"private_values": "none.txt"}, "none.txt: can't be read"),
         ({"aliases": {"table": "docs/index.md/table.json"}}, "table.json"),
-        ({"dependencies": {"add": {"quokka": ["nothing"]}}}, "unknown application"),
     ],
 )
 def test_what_stops_one_stops_the_other(command, options, reason):
@@ -52,6 +51,17 @@ def test_what_stops_one_stops_the_other(command, options, reason):
     assert result.exit_code == 2
     assert reason in result.output
     assert not has_result()
+
+
+@pytest.mark.slow
+def test_a_dependency_that_has_left_the_cluster_stops_a_build_by_hand_but_no_collector():
+    options = DUMP | {"dependencies": {"add": {"quokka": ["gone"]}}}
+    by_hand = run(["build"], options)
+    assert (by_hand.exit_code, has_result()) == (2, False)
+    collected = run(["snapshot"], options)
+    assert (collected.exit_code, has_result()) == (0, True)
+    assert all("unknown application" in result.output for result in (by_hand, collected))
+    assert run(["build", "--from", "snapshot.age", "--unattended"], options).exit_code == 0
 
 
 @pytest.mark.slow

@@ -30,6 +30,8 @@ class Policy:
     """It's a pod's build, or one with --no-strict: the last data, or no data, stands in for what can't be read."""
     is_pipeline: bool = False
     """CI publishes the site. It has no last data, and may not see the site that it replaces."""
+    is_collecting: bool = False
+    """The facts are saved for a later build. A collector that stops leaves the site with its old data."""
     is_serving: bool = False
     """It's a preview: facts are reused between builds, and nothing is recorded or signed."""
     shared_host: str = ""
@@ -77,7 +79,7 @@ class Policy:
     @property
     def is_unattended(self) -> bool:
         """Return whether nobody watches the build, so that it publishes what's true now in spite of a mistake."""
-        return self.stays_online or self.is_pipeline
+        return self.stays_online or self.is_pipeline or self.is_collecting
 
     @property
     def shows_last_data(self) -> bool:
@@ -101,7 +103,7 @@ TRIAL = Policy(is_trial=True)
 """For `check` and `review`."""
 INSPECTION = Policy(is_inspection=True)
 """For `doctor`, `readme`, and the facts of `check`."""
-SNAPSHOT = Policy(uses_earlier_data=False)
+SNAPSHOT = Policy(is_collecting=True, uses_earlier_data=False)
 """For `snapshot`, which must only save what was read now."""
 COMPARISON = Policy(is_inspection=True, uses_earlier_data=False)
 """For `diff`."""
