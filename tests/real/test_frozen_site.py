@@ -114,7 +114,7 @@ def test_a_page_that_is_reached_by_a_link_says_it_too(url, browser):
         page.clock.set_fixed_time(LATER)
         page.goto(url)
         page.get_by_role("link", name="the claim").click()
-        expect(page.locator(".kf-notice")).to_contain_text("This data is 20 days old.")
+        expect(page.locator(".kf-notice")).to_have_text("This data is 20 days old. About this data")
         expect(page.locator(".kf-day")).to_have_count(1)
 
 

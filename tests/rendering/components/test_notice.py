@@ -52,6 +52,10 @@ def test_recent_live_facts_have_no_notice() -> None:
     assert find_content(f"<main>{above(scenario('healthy'), 'data/')}</main>") == ""
 
 
+def test_a_hidden_notice_has_no_text_for_a_search_index_or_a_feed() -> None:
+    assert BeautifulSoup(above(scenario("healthy"), "data/"), "html.parser").text.strip() == ""
+
+
 def test_recent_facts_give_the_same_bytes_whenever_they_are_built() -> None:
     sites = [PageOptions(now=NOW + timedelta(hours=hours)) for hours in (0, 23)]
     assert len({render_frame(scenario("healthy"), site, "data/") for site in sites}) == 1

@@ -22,7 +22,10 @@
       const age = Date.now() - new Date(since);
       if (age > limit * 1000) sentence.textContent = says.replace("#", formatSpan(age, language));
       if (!sentence.textContent) continue;
-      sentence.closest(".kf-notice").hidden = false;
+      const notice = sentence.closest(".kf-notice");
+      const link = notice.querySelector("a[data-says]");
+      if (link) link.textContent = link.dataset.says;
+      notice.hidden = false;
       dateClaims();
     }
   };
