@@ -12,6 +12,7 @@ from pathlib import Path
 
 import click.testing
 import pytest
+from click.testing import CliRunner
 
 from kubefolio.cli import main
 from kubefolio.cli.deploy.online import find_pages_url
