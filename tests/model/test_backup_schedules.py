@@ -275,7 +275,7 @@ def test_a_rejected_schedule_is_not_verified_although_its_cron_is_valid():
     objects = Life("Velero", ["good"]).list_objects()
     find_kind(objects, "Schedule")["status"] = {"phase": "FailedValidation"}
     pages = render_pages(read_objects(objects))
-    assert "Volumes are backed up Velero Works partly" in read_text(pages["checks"])
+    assert "Volumes are backed up Velero Fails for 1" in read_text(pages["checks"])
     assert read_texts(pages["applications"], ".kf-app__remark") == ["Its backup schedule was rejected"]
 
 

@@ -225,7 +225,10 @@ class ApplicationNames:
         if not self._unmatched:
             return
         which = ", ".join(sorted(self._unmatched)) if self.may_quote else len(self._unmatched)
-        advice = f"Private ones need {KEY} and a current snapshot. To check the spelling, build from the cluster"
+        advice = (
+            f"They may be gone. Private ones need {KEY} and a current snapshot. "
+            "To check the spelling, build from the cluster"
+        )
         if self.has_real_names:
             advice = "An alias only works on the public site. Write the real name"
         elif any(find_stand_ins(cluster.facts) for cluster in self._edition.clusters):

@@ -188,7 +188,7 @@ def _saying_that_it_stopped(build: Build) -> Iterator[None]:
         is_only_strict = not list_blockers(build.log.reported, replace(build.policy, is_strict=False))
         if is_only_strict and list(error.problems) == list_blockers(build.log.reported, build.policy):
             step += ", or go on in spite of it with --no-strict"
-        click.echo(f"\n  The build stopped, and changed nothing. {step}.", err=True)
+        click.echo(f"\n  The build stopped, so the old site stays as it is. {step}.", err=True)
         click.get_current_context().exit(code)
 
 

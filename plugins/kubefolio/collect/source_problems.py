@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from pathlib import Path
 
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.reading.losses import NOTHING_LISTED, is_locked_out
@@ -17,6 +18,7 @@ from kubefolio.facts.problems import (
     sum_up_by_cause,
     sum_up_problems,
 )
+from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.model.zones import has_only_git
 from kubefolio.rendering.components.unread import explain_no_applications
 from kubefolio.support.problems import Problem, Severity
@@ -54,7 +56,7 @@ def _advise_without_cluster(cluster: Cluster) -> str:
     if "kubernetes" not in failed_sources(facts):
         return ""
     if facts.version.origin.from_dump:  # what failed is a file with kubectl's output, and not a server
-        has_one_snapshot = facts.edition == "public" and not cluster.name
+        has_one_snapshot = facts.edition == "public" and not cluster.name and Path(ENCRYPTED_FILE).exists()
         return "Where that file is missing, as in CI, add --from snapshot.age" if has_one_snapshot else ""
     if is_failure(facts.version.value) and facts.version.value.code == REJECTED:  # the remedy is to log in again
         return ""

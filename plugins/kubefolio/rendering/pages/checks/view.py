@@ -189,7 +189,9 @@ def _is_published(page_data: PageData, proof: Proof | Missing) -> bool:
 
 def _count_failures(page_data: PageData, proof: Proof | Missing) -> int:
     """Return for how many objects a protection fails, if it isn't known to work for any and the site may say so."""
-    if isinstance(proof, Missing) or not (proof.coverage and page_data.site.shows_gaps):
+    if isinstance(proof, Missing) or not proof.coverage:
+        return 0
+    if not page_data.site.shows_gaps and proof.state != "partly":  # "Works partly" would be false, and not discreet
         return 0
     return proof.coverage.lacking if proof.has_failed or proof.state == "unknown" else 0
 
