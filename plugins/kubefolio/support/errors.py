@@ -62,6 +62,10 @@ class LockedSnapshotError(SnapshotError):
     """A snapshot is encrypted, and its key isn't here."""
 
 
+class UnsupportedSnapshotError(SnapshotError):
+    """A snapshot is whole, but needs a newer kubefolio or more memory."""
+
+
 class DamagedSnapshotError(SnapshotError):
     """A snapshot is encrypted, and some of its bytes are missing or have changed."""
 

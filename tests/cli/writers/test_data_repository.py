@@ -251,3 +251,24 @@ def test_a_scheduled_run_keeps_its_schedule_and_deploys_the_same_commit_by_dispa
     api = f"repos/me/notes/actions/workflows/{name}"
     dispatch = [f"api --method POST {api}/dispatches --raw-field ref=main"] if way == "pages" else []
     assert calls.stdout.splitlines() == [*dispatch, f"api --method PUT {api}/enable"]
+
+
+def test_a_snapshot_of_a_newer_release_is_no_reason_to_delete_the_history(set_up, data):
+    set_up()
+    SmallSite(Path()).succeed("review", "--yes")
+    (data / SNAPSHOT).write_bytes(encrypt(b'{"format": 99}', KEY.encode()))
+    push(data)
+    (finding,) = check()
+    assert finding.text.endswith("Upgrade kubefolio")
+    assert not finding.next
+    with pytest.raises(SnapshotError, match=r"Upgrade kubefolio$"):
+        open_newest(SNAPSHOT, load_settings(CONFIG).aliases)
+
+
+def test_doctor_keeps_the_dispatched_run_from_cancelling_the_one_that_alerts(set_up):
+    follow_advice(Path(), set_up("own"))
+    workflow = Path(".github/workflows/image.yml")
+    pages = "      - uses: actions/deploy-pages@v4\nconcurrency:\n  group: pages\n  cancel-in-progress: true\n"
+    workflow.write_text(workflow.read_text() + pages)
+    finding, _ = check_own_pipeline(load_settings(CONFIG))
+    assert "+ cancel-in-progress: false" in finding.text

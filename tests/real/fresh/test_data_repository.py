@@ -86,9 +86,7 @@ def test_doctors_commands_move_a_collector_without_losing_a_day(laptop, monkeypa
     collect(collector, 3)  # the cluster has the old one until the owner pushes
     said = doctor(laptop)
     assert "CI needs a token as the secret KUBEFOLIO_DATA_TOKEN" in said
-    assert (
-        f"kubefolio-git needs a fine-grained token for {SITE}, which is private, with only Contents: Read-only" in said
-    )
+    assert f"kubefolio-git needs a fine-grained token for {SITE}, with only Contents: Read-only" in said
     laptop.follow(said)
 
     runner = start_runner(laptop)

@@ -23,7 +23,7 @@ from kubefolio.config.settings import Settings
 from kubefolio.facts.snapshot import ENCRYPTED_FILE
 from kubefolio.privacy.aliases import has_key
 from kubefolio.sources.gitops.files import git
-from kubefolio.support.errors import GitopsError, LockedSnapshotError, SnapshotError
+from kubefolio.support.errors import GitopsError, LockedSnapshotError, SnapshotError, UnsupportedSnapshotError
 from kubefolio.support.programs import run
 
 _AREA = "Data"
@@ -43,6 +43,8 @@ def check_data_repository(settings: Settings) -> Iterator[ResultLine]:
         _open_fetched(settings)
     except GitopsError as error:
         yield _describe_unread(url, site, error)
+    except UnsupportedSnapshotError as error:
+        yield ResultLine("error", f"{name_project(url)}: {error}", _AREA)
     except SnapshotError as error:
         yield _describe_unusable(url, site, error)
     else:

@@ -23,7 +23,7 @@ from kubefolio.privacy.aliases import AliasSettings
 from kubefolio.privacy.file_damage import TO_RESTORE
 from kubefolio.sources.gitops.files import git
 from kubefolio.support.clock import is_future
-from kubefolio.support.errors import LockedSnapshotError, SnapshotError, SourceError
+from kubefolio.support.errors import LockedSnapshotError, SnapshotError, SourceError, UnsupportedSnapshotError
 
 MAX_BYTES = 100 * 2**20
 """The largest snapshot that's fetched from a data repository. GitHub takes no larger file."""
@@ -100,6 +100,8 @@ def open_newest(path: Path, aliases: AliasSettings) -> Snapshot:
     committed = open_snapshot(path, aliases) if path.exists() else None
     try:
         collected = parse_snapshot(data, name, aliases)
+    except UnsupportedSnapshotError:  # the branch is fine, so nobody is told to delete it
+        raise
     except SnapshotError as error:
         if isinstance(error, LockedSnapshotError) and not committed:  # this computer's key may be the wrong one
             raise

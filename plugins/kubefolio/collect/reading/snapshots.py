@@ -21,7 +21,7 @@ from kubefolio.privacy.aliases import (
 from kubefolio.privacy.encryption import AGE_HEADER, TO_CHANGE_KEY, decrypt, encrypt, is_encrypted_with
 from kubefolio.privacy.file_damage import refuse_mishandled_file
 from kubefolio.privacy.known import ScanNames
-from kubefolio.support.errors import DamagedSnapshotError, LockedSnapshotError, SnapshotError
+from kubefolio.support.errors import DamagedSnapshotError, LockedSnapshotError, SnapshotError, UnsupportedSnapshotError
 from kubefolio.support.files import write_whole
 from kubefolio.support.frozen import frozen
 from kubefolio.support.git_ignore import converts_line_ends
@@ -83,7 +83,7 @@ def parse_snapshot(data: bytes, name: str, aliases: AliasSettings) -> Snapshot:
         return Snapshot(decode_snapshot(data, name))
     except MemoryError:
         advice = "Give kubefolio more, as with the pod's resources.limits.memory"
-        raise SnapshotError(f"{name}: is too large for the memory here. {advice}") from None
+        raise UnsupportedSnapshotError(f"{name}: is too large for the memory here. {advice}") from None
 
 
 def _decrypt(data: bytes, name: str, aliases: AliasSettings) -> bytes:
@@ -116,7 +116,7 @@ def decode_contents(text: bytes, name: str) -> Snapshot:
 def _decode_document(text: bytes, name: str) -> _Contents:
     try:
         if msgspec.json.decode(text, type=_Header).format > _FORMAT:
-            raise SnapshotError(f"{name}: was saved in a newer format. Upgrade kubefolio")
+            raise UnsupportedSnapshotError(f"{name}: was saved in a newer format. Upgrade kubefolio")
         return msgspec.json.decode(text, type=_Contents)
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
         raise SnapshotError(f"{name}: isn't a kubefolio snapshot. Delete it, and run: kubefolio snapshot") from error

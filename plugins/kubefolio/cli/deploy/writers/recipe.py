@@ -29,6 +29,7 @@ from kubefolio.support.errors import KubefolioError
 from kubefolio.support.frozen import frozen
 
 _BUILDS_IMAGE = re.compile(r"docker|buildah|podman|kaniko|nerdctl|buildctl")
+_CANCELS = re.compile(r"cancel-in-progress: *true")
 _PATH_FILTER = re.compile(r"\b(paths|changes):")
 
 
@@ -65,6 +66,7 @@ def render_recipe(repository: SiteRepository, settings: Settings, *, with_steps:
         with_schedule=with_schedule,
         with_fetch=not with_steps and lacks_fetch_step(repository),
         with_schedule_job=needs_schedule_job and "/enable" not in code,
+        cancels_schedule=needs_schedule_job and deploys_pages and bool(_CANCELS.search(code)),
         deploys_pages=deploys_pages,
         pipeline=only_pipeline.as_posix() if only_pipeline else "",
         last_of_jobs=_name_last_of_jobs(only_pipeline) if only_pipeline else "",
