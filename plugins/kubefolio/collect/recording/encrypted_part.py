@@ -61,6 +61,11 @@ class EncryptedPart:
         """Return whether there are encrypted lines, and the key opens none of them."""
         return bool(self.locked) and not self.pieces
 
+    @property
+    def has_new_codes(self) -> bool:
+        """Return whether the key was ever changed, so that `translate` has something to do."""
+        return bool(self._new_codes)
+
     def _open_with(self, key: bytes, encrypted: Iterable[bytes]) -> None:
         for data in encrypted:
             if data not in self._opened and (piece := self._open(data, key)):

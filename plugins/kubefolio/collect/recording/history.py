@@ -16,7 +16,7 @@ from kubefolio.facts.past.hidden_past import end_observation, merge_by_time, put
 from kubefolio.facts.past.hidden_versions import rename_lines
 from kubefolio.facts.past.history import GROWING_GROUPS, History, State, add_state, skim, skip_misdated, unfold
 from kubefolio.facts.past.history_file import has_conflict
-from kubefolio.facts.past.history_parts import IsPublic, select_public, update_private
+from kubefolio.facts.past.history_parts import IsPublic, select_private, select_public, update_private
 from kubefolio.facts.past.misdated import drop_misdated
 from kubefolio.facts.past.uptime_history import record_all_uptime
 from kubefolio.measures import CATALOGUE, Catalogue
@@ -213,8 +213,11 @@ def _append(
         end = end_observation(newly_hidden, max(state.at, joined[-1].at) if state else joined[-1].at)
         hidden = merge_by_time((*hidden, *newly_hidden, end))
     private = stored.private
-    if public != lines:
-        private = list(update_private(private, stored.public, lines, is_public))
+    if is_public and public != lines:
+        # A file that Git ignores also serves other branches, which may hide more. So that one gets every value.
+        values = [select_private(line, is_public) for line in lines] if encrypts else lines
+        private = list(update_private(private, stored.public, values, is_public))
+    del joined, lines, past  # years of lines are too large to hold beside the new text
     write = stored.write_encrypted if encrypts else stored.write_unencrypted
     if not write(public, private, hidden):  # another build was faster
         _append(path, take, show, rebuilt_from, is_public, key, encrypts=encrypts)

@@ -118,8 +118,10 @@ class StoredHistory:
         return self._decode(self._not_taken_in.get(file, b""), file)
 
     def _decode(self, content: bytes, file: Path) -> list[State]:
-        text = self.encrypted.translate(content.decode(errors="surrogateescape"))  # any encoding keeps its bytes
-        return list(decode_lines(text.encode(errors="surrogateescape"), str(file)))
+        if self.encrypted.has_new_codes:  # otherwise, spare two copies of years of lines
+            text = self.encrypted.translate(content.decode(errors="surrogateescape"))  # any encoding keeps its bytes
+            content = text.encode(errors="surrogateescape")
+        return list(decode_lines(content, str(file)))
 
     def join(self, *, borrows: bool = True) -> list[State]:
         """Return the lines with their private values. `join_private` explains `borrows`."""

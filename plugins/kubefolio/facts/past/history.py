@@ -162,11 +162,11 @@ def skim(lines: Sequence[State], present: datetime | None = None) -> list[State]
     """
     without_days = dict.fromkeys(GROWING_GROUPS)
     states = list(_share_versions(lines, unfold(msgspec.structs.replace(line, **without_days) for line in lines)))
-    trusted = list(drop_misdated(lines, GROWING_GROUPS, present))
-    for group in GROWING_GROUPS:
-        values: Values = {}
-        for line in trusted:
-            values |= getattr(line, group) or {}
+    recorded: dict[str, Values] = {group: {} for group in GROWING_GROUPS}
+    for line in drop_misdated(lines, GROWING_GROUPS, present):
+        for group, values in recorded.items():
+            values.update(getattr(line, group) or {})
+    for group, values in recorded.items():
         if values:
             kept = {key: value for key, value in values.items() if value is not None}
             states[-1] = msgspec.structs.replace(states[-1], **{group: kept})

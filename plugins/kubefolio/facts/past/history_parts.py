@@ -27,6 +27,12 @@ def select_public(line: State, is_public: IsPublic) -> State:
     return replace(line, **groups)
 
 
+def select_private(line: State, is_public: IsPublic) -> State:
+    """Return a line with only its private values."""
+    values = State(line.at, **{group: getattr(line, group) for group in _GROUPS})
+    return select_public(values, lambda group, key: not is_public(group, key))
+
+
 def join_private(lines: list[State], private: Sequence[State], *, borrows: bool = True) -> list[State]:
     """Return the lines of a history with the values of its private part.
 
