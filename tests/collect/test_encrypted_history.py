@@ -405,3 +405,12 @@ def test_a_site_that_was_never_reviewed_records_only_with_the_key_of_its_history
     site.run("review", "--yes")
     site.build(1)
     assert site.list_days_with_totals() == [False, True]
+
+
+def test_a_month_opens_although_a_merge_has_dropped_the_one_before(tmp_path):
+    clone = start_clone(tmp_path / "site")
+    for number in (0, 10):
+        clone.record(day(number), (3, 5, "1.0"))
+    _march, *others = clone.history.read_text().splitlines(keepends=True)
+    clone.history.write_text("".join(others))
+    assert list_totals(clone) == [None, 5]

@@ -131,6 +131,8 @@ def test_every_clone_gets_every_encrypted_total_after_any_merges(seed, tmp_path,
     assert HIDDEN not in git(fresh.folder, "log", "--patch").stdout
     last_of_day = {state.at.date(): state for state in read_history(fresh.history)}
     for at in model.finished:
+        hidden = recall_range(last_of_day[at.date()], HIDDEN)
+        assert hidden.least <= model.seen[at][1] <= hidden.most, at
         assert last_of_day[at.date()].at >= at
         assert recall_range(last_of_day[at.date()], "nodes.ready").least <= model.seen[at][0], at
 

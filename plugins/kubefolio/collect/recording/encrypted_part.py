@@ -1,7 +1,8 @@
 """The part of a history that only the alias key opens. It's cut into pieces, of which each is one line of the file.
 
 A piece keeps its bytes until its content changes. So a recording only replaces the piece of its own month, and Git
-merges pieces as it merges other lines. A piece that this key doesn't open is always kept as it is.
+merges pieces as it merges other lines. A merge may drop the piece before one, so each can be read alone. A piece that
+this key doesn't open is always kept as it is.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from itertools import groupby
 import msgspec
 
 from kubefolio.facts.past.hidden_past import merge_by_time
-from kubefolio.facts.past.history import State
+from kubefolio.facts.past.history import GROWING_GROUPS, State, join_line
 from kubefolio.facts.past.history_file import decode_lines, encode_lines
 from kubefolio.privacy.encryption import AGE_HEADER, decrypt, encrypt
 from kubefolio.privacy.keyed_codes import replace_codes
@@ -24,7 +25,7 @@ class Piece(msgspec.Struct, frozen=True, omit_defaults=True):
     """What one encrypted line has."""
 
     values: str = ""
-    """One month of the lines with the values that the site hides. Its first line changes the last of another piece."""
+    """One month of the lines with the values that the site hides. Its first line has all measures."""
     hidden: str = ""
     """The lines with the past of hidden applications."""
     taken_in: tuple[str, ...] = ()
@@ -89,7 +90,7 @@ class EncryptedPart:
 
     def read_values(self) -> list[State]:
         """Return the lines with the values that the site hides, with those of all computers in the order of time."""
-        return list(decode_lines(self._join_values(), self._name))
+        return list(decode_lines(self._join_values(), self._name, needs_bases=False))
 
     def read_hidden(self) -> list[State]:
         """Return the past of hidden applications."""
@@ -106,7 +107,7 @@ class EncryptedPart:
             Piece(earlier_keys=tuple(self._earlier_keys), new_codes=tuple(sorted(self._new_codes.items()))),
             Piece(taken_in=tuple(sorted({*self.taken_in, *taken_in}))),
             Piece(hidden=encode_lines(hidden).decode()),
-            *_cut_by_month(values, encode_lines(values, self._join_values())),
+            *_cut_by_month(values, encode_lines(_restate_monthly(values), self._join_values())),
         )
         own = [self._bytes_by_piece.get(piece) or _encrypt(piece, self._key) for piece in pieces if piece != Piece()]
         return [*self.locked, *own]
@@ -122,9 +123,25 @@ class EncryptedPart:
         return [*self.locked, *(_encrypt(piece, new_key) for piece in pieces if piece != Piece())]
 
 
+def _restate_monthly(lines: Sequence[State]) -> Iterator[State]:
+    """Yield the lines, of which the first in each month also has the values that haven't changed."""
+    without_days = dict.fromkeys(GROWING_GROUPS)  # those only grow, so they need no earlier line
+    state: State | None = None
+    for line in lines:
+        if state and _find_month(state) != _find_month(line):
+            yield join_line(state, line)
+        else:
+            yield line
+        state = join_line(state or State(line.at), msgspec.structs.replace(line, **without_days), drops=True)
+
+
+def _find_month(line: State) -> tuple[int, int]:
+    return line.at.year, line.at.month
+
+
 def _cut_by_month(lines: Sequence[State], text: bytes) -> Iterator[Piece]:
     """Yield the text of these lines in pieces. A piece for each line would be mostly the header of its encryption."""
-    months = ((line.at.year, line.at.month) for line in lines)
+    months = map(_find_month, lines)
     for _month, rows in groupby(zip(months, BytesIO(text), strict=True), key=lambda row: row[0]):
         yield Piece(values=b"".join(line for _, line in rows).decode())
 

@@ -28,9 +28,12 @@ def select_public(line: State, is_public: IsPublic) -> State:
 
 
 def select_private(line: State, is_public: IsPublic) -> State:
-    """Return a line with only its private values."""
-    values = State(line.at, **{group: getattr(line, group) for group in _GROUPS})
-    return select_public(values, lambda group, key: not is_public(group, key))
+    """Return a line with only its private values, and the day of its ranges, which a merge needs to widen them."""
+
+    def is_kept(group: str, key: str) -> bool:
+        return (group, key) == ("ranges", "day") or not is_public(group, key)
+
+    return select_public(State(line.at, **{group: getattr(line, group) for group in _GROUPS}), is_kept)
 
 
 def join_private(lines: list[State], private: Sequence[State], *, borrows: bool = True) -> list[State]:
