@@ -53,6 +53,7 @@ def is_excerpt(shown: str, output: str) -> bool:
 def _type(entry: str, shell: Shell) -> str:
     command, _, shown = entry.partition("\n")
     code, output = shell.run(command)
+    output = re.sub(r"^  Still .*\n", "", output, flags=re.MULTILINE)  # only a slow machine reports what it waits for
     assert (code != 0) == ("✗" in shown), f"{command} ended with {code}:\n{output}"
     if is_excerpt(shown, output):
         return f"$ {entry}"
