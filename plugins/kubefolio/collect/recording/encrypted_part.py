@@ -1,8 +1,8 @@
 """The part of a history that only the alias key opens. It's cut into pieces, of which each is one line of the file.
 
 A piece keeps its bytes until its content changes. So a recording only replaces the piece of its own month, and Git
-merges pieces as it merges other lines. A merge may drop the piece before one, so each can be read alone. A piece that
-this key doesn't open is always kept as it is.
+merges pieces as it merges other lines. Each month can be read alone, because a merge may drop the month before it.
+A piece that this key doesn't open is always kept as it is.
 """
 
 from __future__ import annotations
