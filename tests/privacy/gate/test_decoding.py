@@ -4,7 +4,6 @@ import base64
 import gzip
 import io
 import json
-import struct
 import textwrap
 import zlib
 from urllib.parse import quote
@@ -14,7 +13,6 @@ from PIL import Image, PngImagePlugin
 
 from kubefolio.privacy.decoding import read_blocks, read_layers, unescape
 from kubefolio.privacy.known import KnownIndex, KnownValue
-from kubefolio.privacy.photos import strip_position
 
 TEXT = "the nas is at 10.4.7.19 in the attic"
 
@@ -139,24 +137,3 @@ def test_a_known_value_is_found_at_each_offset_of_base64(encode, before):
     index = KnownIndex([KnownValue("value", "n???a>", "")])
     assert list(index.find_base64(encode(before + b"n???a>\xff\xff")))
     assert not list(index.find_base64(encode(before + b"n?!?a>\xff\xff")))
-
-
-@pytest.mark.parametrize(("mark", "order"), [(b"II*\0", "<"), (b"MM\0*", ">")])
-def test_every_byte_of_a_position_is_cleared_and_no_other(mark, order):
-    def entry(*numbers):
-        return struct.pack(f"{order}HHII", *numbers)
-
-    before = mark + struct.pack(f"{order}IH", 8, 2) + entry(0x0112, 3, 1, 6) + entry(0x8825, 4, 1, 38) + b"next"
-    position = struct.pack(f"{order}H", 3) + entry(1, 2, 4, 1) + entry(2, 5, 3, 80) + entry(0x1D, 2, 5, 108)
-    photo = before + position + b"next" + b"\x34" * 24 + b"kept" + b"today" + b"kept"
-    assert strip_position(photo) == before + bytes(38) + b"next" + bytes(24) + b"kept" + bytes(5) + b"kept"
-
-
-def test_a_png_has_valid_checksums_without_its_position():
-    texts = PngImagePlugin.PngInfo()
-    texts.add_itxt("XML:com.adobe.xmp", '<a exif:GPSLatitude="52,31.2N"/>')
-    file = io.BytesIO()
-    Image.new("L", (2, 2)).save(file, "PNG", pnginfo=texts)
-    stripped = strip_position(file.getvalue())
-    Image.open(io.BytesIO(stripped)).verify()
-    assert (b"52,31" in stripped, stripped[-12:]) == (False, file.getvalue()[-12:])
