@@ -194,6 +194,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """The images that may be the application itself: not those of its databases, sidecars and jobs."""
     main_tag: Name[Untrusted] = Untrusted("")
     """Set if values give the main image a tag, and leave its name to the chart."""
+    main_tag_of: Name[Untrusted] = Untrusted("")
+    """The chart or project to which `main_tag` belongs; the application's own name for an unknown project."""
     remote_software: Name[tuple[Untrusted, ...]] = ()
     """The known software from whose repositories it takes manifests."""
     has_only_jobs: Public[bool] = False

@@ -53,6 +53,8 @@ class Draft:
     loose_pods: list[Pod] = field(default_factory=list)
     """The application's pods that have no owner, or whose owner wasn't read."""
     images: tuple[RunningImage, ...] = ()
+    deciding_images: tuple[RunningImage, ...] = ()
+    """The images that may say what it is, including those that an operator runs: not those of its helpers."""
     bonds: set[Bond] = field(default_factory=set)
     former: list[tuple[str, str]] = field(default_factory=list)
     """Namespace and name of each application that these objects belonged to before they were split off or merged."""

@@ -4,12 +4,18 @@ from collections.abc import Iterator, Sequence
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.grouping.operated import OPERATED
 from kubefolio.facts.image import parse_image
+from kubefolio.facts.programs import select_deciding
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.model.draft import Draft, RunningImage
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import index_pods
+
+JOBS = ("Job", "CronJob")
+_SINGLE_RUNS = ("Job", "Run", "Runner", "Workflow")
+"""Endings of the kinds whose pods come and go, like Tekton's TaskRun."""
 
 
 def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...]:
@@ -19,10 +25,54 @@ def list_running_images(draft: Draft, facts: FactSet) -> tuple[RunningImage, ...
         images.extend(_list_of_workload(workload, index_pods(facts).get(key_of(workload), ())))
     if images:
         return tuple(images)
-    for pod in sorted(draft.pods, key=lambda pod: (pod.is_finished, not pod.ready)):
+    return tuple(_list_of_pods(draft.pods))
+
+
+def list_deciding_images(draft: Draft) -> tuple[RunningImage, ...]:
+    """Return the running images that may say what an application is; `draft.images` must be set."""
+    of_workloads = draft.images if draft.workloads else ()
+    lasting = [running for running in of_workloads if running.subject.kind not in JOBS]
+    jobs = [running for running in of_workloads if running.subject.kind in JOBS]
+    operated_pods = _list_operated_pods(draft)
+    if not draft.workloads:
+        jobs = list(_list_of_pods([pod for pod in draft.pods if not _is_kept_running(pod)]))
+    charts = (workload.tracking.chart for workload in draft.workloads)
+    deciding = select_deciding(
+        [draft.name, *dict.fromkeys(filter(None, charts))],
+        lasting=lasting,
+        operated=list(_list_of_pods(operated_pods)),
+        jobs=jobs,
+        has_unseen_program=not operated_pods and _has_operated_object(draft),
+    )
+    return tuple(deciding)
+
+
+def _list_operated_pods(draft: Draft) -> list[Pod]:
+    """Return the pods that something other than the application's workloads keeps running, such as an operator."""
+    owners = {(owner.kind, owner.name) for owner in draft.pod_owners}
+    of_known_operators = [pod for pod in draft.pods if pod.owner and (pod.owner.kind, pod.owner.name) in owners]
+    return list(filter(_is_kept_running, (*of_known_operators, *draft.loose_pods)))
+
+
+def _is_kept_running(pod: Pod) -> bool:
+    return pod.owner is not None and not pod.is_finished and not pod.owner.kind.endswith(_SINGLE_RUNS)
+
+
+def has_only_jobs(draft: Draft) -> bool:
+    """Return whether nothing but Jobs and CronJobs says what an application is."""
+    return bool(draft.images) and all(running.subject.kind in JOBS for running in draft.deciding_images)
+
+
+def _has_operated_object(draft: Draft) -> bool:
+    """Return whether an operator should run pods for an application, even if there's none, as in hibernation."""
+    children = draft.gitops.objects if draft.gitops and not (draft.is_part or draft.is_divided) else ()
+    return bool(draft.pod_owners) or any((child.group, child.kind) in OPERATED for child in children)
+
+
+def _list_of_pods(pods: Sequence[Pod]) -> Iterator[RunningImage]:
+    for pod in sorted(pods, key=lambda pod: (pod.is_finished, not pod.ready)):
         subject = Reference.to("Pod", pod)
-        images.extend(RunningImage(image, image, subject, pod.phase == "Pending") for image, _digest in pod.images)
-    return tuple(images)
+        yield from (RunningImage(image, image, subject, pod.phase == "Pending") for image, _digest in pod.images)
 
 
 def _rank(workload: Workload) -> tuple[bool, bool]:

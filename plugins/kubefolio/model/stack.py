@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from operator import itemgetter
 
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet
@@ -10,6 +11,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.software import Group, Software
 from kubefolio.model.applications import list_with_apart
+from kubefolio.model.images import JOBS
 from kubefolio.model.platform import platform
 from kubefolio.model.software import reword, software_catalogue
 from kubefolio.model.version import SUITES
@@ -47,8 +49,9 @@ class Recognised:
 def recognise_stack(facts: FactSet) -> tuple[Recognised, ...]:
     """Return all detected software, by layer and name. Leftover CRDs don't count."""
     by_name: dict[str, Recognised] = {}
-    for software in (*_from_nodes(facts), *_from_images(facts), *_from_applications(facts)):
-        by_name.setdefault(software.name, software)
+    for software in (*_from_nodes(facts), *_from_applications(facts), *_from_images(facts)):
+        if software.name not in by_name or (software.version and not by_name[software.name].version):
+            by_name[software.name] = software
     return tuple(sorted(by_name.values(), key=lambda software: (LAYERS.index(software.layer), software.name.lower())))
 
 
@@ -73,20 +76,21 @@ def _from_nodes(facts: FactSet) -> Iterator[Recognised]:
 
 
 def _from_images(facts: FactSet) -> Iterator[Recognised]:
-    """Yield the software of each image. Those named after it come first, as its helpers may have other versions."""
+    """Yield the software of each image, first from the images that are named after it, and last from jobs.
+
+    Other images may be its helpers, and a job may run an old client, so both may have other versions.
+    """
     catalogue = software_catalogue(facts)
-    helpers = []
+    ranked = []
     for workload in seen(*(getattr(facts, field) for field in WORKLOAD_FIELDS)):
         for container in workload.containers:
             if software := catalogue.of_image(container.image):
                 image = parse_image(container.image)
                 tag = "" if software.id in SUITES else image.tag
-                recognised = _recognise(reword(software, facts), tag or workload.tracking.version)
-                if image.name == software.id:
-                    yield recognised
-                else:
-                    helpers.append(recognised)
-    yield from helpers
+                label = workload.tracking.version if container is workload.containers[0] else ""  # not a sidecar's
+                rank = (workload.kind in JOBS, image.name != software.id)
+                ranked.append((rank, _recognise(reword(software, facts), tag or label)))
+    yield from (recognised for _, recognised in sorted(ranked, key=itemgetter(0)))
 
 
 def _from_applications(facts: FactSet) -> Iterator[Recognised]:
@@ -94,7 +98,7 @@ def _from_applications(facts: FactSet) -> Iterator[Recognised]:
     if isinstance(all_applications, Missing):
         return
     for application in all_applications:
-        if application.software and application.workloads and not application.is_hidden:
+        if application.software and (application.workloads or application.pods) and not application.is_hidden:
             yield _recognise(application.software, application.version)
 
 

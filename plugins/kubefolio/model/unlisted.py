@@ -32,7 +32,7 @@ from kubefolio.facts.software import Group, Software, find_known, list_publisher
 from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.model.draft import Draft
 from kubefolio.model.software import our_software
-from kubefolio.model.version import list_charts, list_images, list_telling_images
+from kubefolio.model.version import list_charts, list_program_images, list_telling_images
 
 _OPEN_REGISTRIES = frozenset(
     {"", "docker.io", "registry-1.docker.io", "ghcr.io", "quay.io", "lscr.io", "public.ecr.aws", "registry.k8s.io"}
@@ -96,8 +96,8 @@ def name_web_server(draft: Draft) -> Software | None:
     """Return the web server, such as nginx, if it's all that an application runs, as for a static site."""
     programs = [image for image in list_telling_images(draft) if not _serves_web_server(image)]
     names = {parse_image(image).name for image in programs}
-    others = {parse_image(image).name for image in list_images(draft) if not _serves_web_server(image)} - RUNTIMES
-    if len(names) != 1 or not names <= WEB_SERVERS or others:
+    others = {parse_image(image).name for image in list_program_images(draft) if not _serves_web_server(image)}
+    if len(names) != 1 or not names <= WEB_SERVERS or others - RUNTIMES:
         return None
     server = our_software().of_namesake(programs[0])
     return server and UnlistedSoftware(server.id, server.name, what=server.what, que=server.que, icon=server.icon)

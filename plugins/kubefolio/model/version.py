@@ -9,6 +9,7 @@ from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.image import is_image_of, list_origins, parse_image
 from kubefolio.facts.kinship import (
     GENERAL_CHARTS,
+    STORE_IMAGES,
     is_accessory,
     is_collection,
     is_companion,
@@ -20,10 +21,10 @@ from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software, find_known
 from kubefolio.integrations.shared.evidence import Reference
 from kubefolio.integrations.shared.maker_labels import ADD_ON, DISTRIBUTION
-from kubefolio.model.draft import Draft
-from kubefolio.model.images import list_side_images
+from kubefolio.model.draft import Draft, RunningImage
+from kubefolio.model.images import has_only_jobs, list_side_images
 from kubefolio.model.ownership import identify
-from kubefolio.model.software import MIN_LETTERS, SoftwareCatalogue, our_software, plain
+from kubefolio.model.software import GENERAL, MIN_LETTERS, SoftwareCatalogue, our_software, plain
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark
@@ -76,13 +77,20 @@ def list_images(draft: Draft) -> tuple[str, ...]:
     return tuple(dict.fromkeys(images))
 
 
+def list_program_images(draft: Draft) -> tuple[str, ...]:
+    """Return an application's images without those of its helpers, as far as the cluster tells them apart."""
+    if not draft.images:
+        return list_images(draft)
+    return tuple(dict.fromkeys(running.image for running in draft.deciding_images))
+
+
 def list_telling_images(draft: Draft) -> tuple[str, ...]:
     """Return the images that identify an application's software; from Git alone, only its main images."""
     if stated := _find_stated_image(draft):
         return (stated,)
     if declared := _find_sole_declaration(draft):
         return need(declared.main_images)
-    images = list_images(draft)
+    images = list_program_images(draft)
     makers = sorted({workload.tracking.made_by for workload in draft.workloads} - {"", ADD_ON, DISTRIBUTION})
     operators = tuple(image for image in images if makers and is_image_of(image, *makers))
     return operators or images  # an operator tells more than what it has created
@@ -163,7 +171,7 @@ def judge_version(
         number = find_version(draft, software, catalogue)
     if not number:
         return NO_VERSION
-    tagged = [running for running in draft.images if parse_image(running.image).tag == number]
+    tagged = _select_tagged(draft.deciding_images, number) or _select_tagged(draft.images, number)
     if not tagged:
         labelled = [workload for workload in draft.workloads if workload.tracking.version == number]
         evidence = [Reference.to(workload.kind, workload) for workload in labelled]
@@ -176,6 +184,10 @@ def judge_version(
     return Shown(version, tuple(running.subject for running in tagged))
 
 
+def _select_tagged(images: Sequence[RunningImage], tag: str) -> list[RunningImage]:
+    return [running for running in images if parse_image(running.image).tag == tag]
+
+
 def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
     """Return an application's version, by the first of these that tells one. Tags like `main` come last.
 
@@ -184,12 +196,12 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
     if stated := _find_stated_image(draft):
         return parse_image(stated).tag
     if software and software.id in SUITES and _find_main_images(draft, software, catalogue):
-        return next(filter(_is_version, _list_reported_versions(draft)), "")
+        return next(filter(_is_version, _list_reported_versions(draft, software, catalogue)), "")
     if declared := _find_sole_declaration(draft):
-        tags = (declared.main_tag, _find_declared_tag(draft, software, catalogue))
+        tags = (_find_package_tag(declared, software, catalogue), _find_declared_tag(draft, software, catalogue))
         return next(filter(_is_version, tags), "")
     candidates = [parse_image(image).tag for image in _find_main_images(draft, software, catalogue)]
-    reported = _list_reported_versions(draft)
+    reported = _list_reported_versions(draft, software, catalogue)
     remote_charts = (chart.name for chart in list_charts(draft) if chart.repository)
     if any(candidates) or not any(catalogue.is_chart_of(chart, software) for chart in remote_charts):
         reported = [version for version in reported if version != _UNSET_LABEL]
@@ -204,11 +216,11 @@ def find_version(draft: Draft, software: Software | None, catalogue: SoftwareCat
 def find_commit_tag(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
     """Return the tag that an application's main images share if it's a commit, shortened as in `sha-4f2a1bc`."""
     if declared := _find_sole_declaration(draft):
-        tags = {declared.main_tag or _find_declared_tag(draft, software, catalogue)}
+        tags = {_find_package_tag(declared, software, catalogue) or _find_declared_tag(draft, software, catalogue)}
     else:
         images = set(_find_main_images(draft, software, catalogue))
         if draft.images:
-            images &= {running.image for running in draft.images if not running.is_pending}
+            images &= {running.image for running in draft.deciding_images if not running.is_pending}
         tags = {parse_image(image).tag for image in images}
     if len(tags) != 1 or not COMMIT.fullmatch(tag := tags.pop()):
         return ""
@@ -216,13 +228,49 @@ def find_commit_tag(draft: Draft, software: Software | None, catalogue: Software
     return f"{prefix}{dash}{commit[:_SHORT_COMMIT]}"
 
 
-def _list_reported_versions(draft: Draft) -> list[str]:
-    """Return the versions that an application's labels and Flux report; none during a rollout, when both are ahead."""
+def _find_package_tag(declared: DeclaredApplication, software: Software | None, catalogue: SoftwareCatalogue) -> str:
+    """Return the tag that Git gives a chart's main image or a remote base, unless that's another project's."""
+    package = declared.main_tag_of
+    if not package or catalogue.is_chart_of(package, software):
+        return declared.main_tag
+    others = [chart.name for chart in declared.charts if chart.name != package]
+    if any(catalogue.is_chart_of(chart, software) for chart in others):
+        return ""
+    return "" if _is_other_product(package, software, catalogue) else declared.main_tag
+
+
+def _is_other_product(package: str, software: Software | None, catalogue: SoftwareCatalogue) -> bool:
+    """Return whether a chart or a project is known as other software than the application's."""
+    if software is None or plain(package) in GENERAL or catalogue.is_chart_of(package, software):
+        return False
+    return catalogue.of_certain_name(package) is not None
+
+
+def _list_reported_versions(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
+    """Return the versions that labels and Flux report for the software; none during a rollout, when both are ahead."""
     if any(running.image != running.asked for running in draft.images):
         return []
-    labelled = {workload.tracking.version for workload in draft.workloads if workload.tracking.version}
-    versions: list[str] = list(labelled) if len(labelled) == 1 else []
-    return [*versions, draft.gitops.app_version] if draft.gitops else versions
+    versions = [_find_version_label(draft, software, catalogue)]
+    is_of_other_chart = any(_is_other_product(chart.name, software, catalogue) for chart in list_charts(draft))
+    if draft.gitops and not is_of_other_chart:
+        versions.append(draft.gitops.app_version)
+    return versions
+
+
+def _find_version_label(draft: Draft, software: Software | None, catalogue: SoftwareCatalogue) -> str:
+    """Return the version label that the workloads of an application's software share; never that of a helper."""
+    images = _find_main_images(draft, software, catalogue)
+    images = images or [image for image in list_program_images(draft) if parse_image(image).name not in STORE_IMAGES]
+    labelled = {Reference.to(each.kind, each): each.tracking for each in draft.workloads if each.tracking.version}
+    versions = set()
+    is_about_software = False
+    for running in draft.deciding_images:
+        if running.image in images and (labels := labelled.get(running.subject)):
+            versions.add(labels.version)
+            chart = CHART.fullmatch(labels.chart)
+            has_its_chart = chart is not None and catalogue.is_chart_of(chart[1], software)
+            is_about_software |= has_its_chart or catalogue.may_run(running.image, software, draft.name)
+    return versions.pop() if len(versions) == 1 and is_about_software else ""
 
 
 def _is_version(tag: str) -> bool:
@@ -235,42 +283,35 @@ def _find_main_images(draft: Draft, software: Software | None, catalogue: Softwa
     These are its software's images by the catalogue, else those named like it, else its only program or release.
     """
     # The version of `velero-plugin-for-aws` isn't Velero's.
-    images = [image for image in list_images(draft) if "-plugin" not in image or "plugin" in draft.name]
-    # An operator's database has no workload, though the CronJob that backs it up may be one.
-    pod_images = [image for pod in draft.loose_pods if not pod.is_finished for image, _digest in pod.images]
-    if catalogued := _select_catalogued(images, pod_images, software, catalogue):
+    images = [image for image in list_program_images(draft) if "-plugin" not in image or "plugin" in draft.name]
+    if catalogued := _select_catalogued(images, software, catalogue):
         return _without_frontend(catalogued)
     # The version of Grafana isn't that of a bundle which contains it.
     candidates = [image for image in images if catalogue.may_run(image, software, draft.name)]
-    if namesakes := _select_named_like(draft.name, candidates, pod_images):
+    if namesakes := _select_named_like(draft.name, candidates):
         programs = [image for image in namesakes if not is_companion(parse_image(image).name, draft.name)]
         return _without_frontend(programs or namesakes)
+    if software and has_only_jobs(draft):  # `keycloak` may have nothing but a Job that sets it up
+        return []
     is_one_program = len({parse_image(image).repository for image in images}) == 1
     is_one_release = candidates == images and _share_maker_and_tag(images)
     return candidates if is_one_program or is_one_release else []
 
 
-def _select_catalogued(
-    images: Sequence[str], pod_images: Sequence[str], software: Software | None, catalogue: SoftwareCatalogue
-) -> list[str]:
-    """Return the images that run this software, going by the catalogue. `pod_images` are the last resort."""
+def _select_catalogued(images: Sequence[str], software: Software | None, catalogue: SoftwareCatalogue) -> list[str]:
+    """Return the images that run this software, going by the catalogue."""
     if recognised := [image for image in images if catalogue.is_image_of(image, software)]:
         return recognised
     # The software is known here, so a name such as `pilot` needs no maker.
     upstream_names = {parse_image(image).name for image in software.images} if software else set()
-    if mirrored := [image for image in images if upstream_names.intersection(list_origins(image))]:
-        return mirrored
-    return [image for image in pod_images if catalogue.is_image_of(image, software)]
+    return [image for image in images if upstream_names.intersection(list_origins(image))]
 
 
-def _select_named_like(name: str, images: Sequence[str], pod_images: Sequence[str]) -> list[str]:
+def _select_named_like(name: str, images: Sequence[str]) -> list[str]:
     """Return the images that are named after an application, else those that it's named after."""
     plain_name = plain(name)
-    return (
-        [image for image in images if plain_name in plain(parse_image(image).repository)]
-        or [image for image in pod_images if parse_image(image).name == name]
-        or [image for image in images if _is_in_name(image, plain_name)]
-    )
+    named_after_it = [image for image in images if plain_name in plain(parse_image(image).repository)]
+    return named_after_it or [image for image in images if _is_in_name(image, plain_name)]
 
 
 def _share_maker_and_tag(images: Sequence[str]) -> bool:

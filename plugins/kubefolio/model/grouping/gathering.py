@@ -32,7 +32,7 @@ from kubefolio.model.grouping.idle_claims import list_idle_claims
 from kubefolio.model.grouping.idle_units import find_hidden_folders
 from kubefolio.model.grouping.members import Members, describe_application
 from kubefolio.model.grouping.units import Units
-from kubefolio.model.images import list_running_images
+from kubefolio.model.images import list_deciding_images, list_running_images
 from kubefolio.model.makers import find_operator
 from kubefolio.model.ownership import Key, Register, key_of, resolve
 from kubefolio.model.selection import index_pods, index_selected, index_selected_owners
@@ -60,6 +60,7 @@ def gather(facts: FactSet, declared: Mapping[tuple[str, str], Declared], *, with
         draft.has_page = not draft.is_step or _has_lost_workload(draft, facts)
         if draft.has_page or (with_steps and not draft.is_divided):
             draft.images = list_running_images(draft, facts)
+            draft.deciding_images = list_deciding_images(draft)
             drafts.append(draft)
     if grouping.has_controller:
         return [draft for draft in drafts if not draft.is_leftover]

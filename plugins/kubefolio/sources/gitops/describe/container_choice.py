@@ -1,6 +1,5 @@
 """Choose an application's main containers by the names of their images, containers and workloads."""
 
-import re
 from collections.abc import Sequence
 
 from kubefolio.facts.image import is_image_of, parse_image
@@ -14,29 +13,21 @@ from kubefolio.facts.kinship import (
     is_store,
     list_prefixes,
 )
-from kubefolio.facts.software import find_known
+from kubefolio.facts.programs import is_client, is_own_image, list_upstream_images
 from kubefolio.sources.gitops.render.containers import DeclaredContainer
 
 MAIN_CONTAINERS = ("app", "main")
-_CHORE = re.compile(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")
-_CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 
 
 def choose_images(containers: list[DeclaredContainer], names: Sequence[str]) -> set[str]:
     """Return an application's main images. `names` has the application's name first, then its charts' names."""
     chosen = _narrow(_without_vpn(containers, names[0]), names)
-    return {container.image for container in chosen if not _is_client(container, names[0])}
+    return {container.image for container in chosen if not (container.is_job and is_client(container.image, names[0]))}
 
 
 def is_among(word: str, names: Sequence[str]) -> bool:
     """Return whether a word is one of the names, apart from case and punctuation."""
     return any(is_same_name(word, name) for name in names)
-
-
-def is_own_image(image: str, names: Sequence[str]) -> bool:
-    """Return whether an image is named after one of `names`, as `acme/shop` and `acme/shop-server` are after `shop`."""
-    name = parse_image(image).name
-    return is_among(name, names) or is_among(name.removesuffix("-server"), names)
 
 
 def is_similar_image(image: str, names: Sequence[str]) -> bool:
@@ -49,12 +40,6 @@ def is_named_exactly(container: DeclaredContainer, names: Sequence[str]) -> bool
     return is_among(container.workload, names) or is_own_image(container.image, names)
 
 
-def list_upstream_images(name: str) -> tuple[str, ...]:
-    """Return the images that the catalogue lists for the software of this name."""
-    software = find_known(name)
-    return software.images if software else ()
-
-
 def _without_vpn(containers: list[DeclaredContainer], name: str) -> list[DeclaredContainer]:
     """Drop a VPN sidecar like Gluetun if the application is named after another container, as `qbittorrent-vpn` is."""
     others = [container for container in containers if _name_product(container) not in VPN_SIDECARS]
@@ -64,16 +49,6 @@ def _without_vpn(containers: list[DeclaredContainer], name: str) -> list[Declare
 
 def _name_product(container: DeclaredContainer) -> str:
     return parse_image(container.image).name.partition("-")[0]
-
-
-def _is_client(container: DeclaredContainer, name: str) -> bool:
-    """Return whether a job only uses a product's image for chores, like the `vault` image in `vault-backup`."""
-    image = parse_image(container.image).name
-    is_for_chores = image in _CHORE_TOOLS or _CHORE.search(image)
-    software = find_known(image)
-    is_other = is_store(image) or (software and software is not find_known(name))
-    is_chore = container.is_job and _CHORE.search(name)
-    return bool(is_chore and is_other and not is_for_chores)
 
 
 def _narrow(containers: list[DeclaredContainer], names: Sequence[str]) -> list[DeclaredContainer]:

@@ -24,9 +24,9 @@ from kubefolio.sources.gitops.describe.entrances import read_network
 from kubefolio.sources.gitops.describe.guesses.value_routes import read_route_values
 from kubefolio.sources.gitops.describe.keda import follow_interceptor
 from kubefolio.sources.gitops.describe.main_images import (
+    add_release_tag,
     confirm_guessed_tag,
     find_main_images,
-    find_release_tag,
     has_only_jobs,
 )
 from kubefolio.sources.gitops.describe.mentions import (
@@ -151,6 +151,7 @@ def _declare(
     images = of_build(build)
     installed = with_remote_sources(build, specific["sources"])
     main = confirm_guessed_tag(obj.name, find_main_images(obj.name, installed), installed)
+    tagged = add_release_tag(obj.name, main, build, specific["sources"])
     in_custom_resources = {read_image(name_written_image(item)) for item in build.objects}
     images.update(image for image in main.images if image and image in in_custom_resources)
 
@@ -175,7 +176,8 @@ def _declare(
         local_charts=tuple(dict.fromkeys(build.local_charts)),
         images=tuple(sorted(images)),
         main_images=main.images,
-        main_tag=find_release_tag(obj.name, main, build, specific["sources"]),
+        main_tag=tagged.tag,
+        main_tag_of=tagged.tag_of,
         has_guessed_version=has_unrendered_chart and any(main) and written_images.isdisjoint(main.images),
         remote_software=list_remote_software(obj.name, installed),
         has_only_jobs=is_rendered and has_only_jobs(obj.name, build.objects),

@@ -20,15 +20,14 @@ from kubefolio.facts.kinship import (
     list_prefixes,
     list_runs,
 )
+from kubefolio.facts.programs import is_in_name, list_upstream_images, select_deciding
 from kubefolio.facts.repository import OTHER_REPOSITORY, DeclaredSource
 from kubefolio.facts.software import find_known, list_publishers, plain
 from kubefolio.facts.values import string
 from kubefolio.sources.gitops.describe.container_choice import (
     choose_images,
     is_named_exactly,
-    is_own_image,
     is_similar_image,
-    list_upstream_images,
 )
 from kubefolio.sources.gitops.describe.guesses.value_images import find_bare_tag, list_value_containers
 from kubefolio.sources.gitops.files.remote_charts import NOT_PACKAGED
@@ -48,7 +47,7 @@ from kubefolio.sources.gitops.render.operated import (
     find_operator,
     name_written_image,
 )
-from kubefolio.sources.gitops.render.remote_bases import describe_source
+from kubefolio.sources.gitops.render.remote_bases import describe_source, without_definitions
 from kubefolio.sources.gitops.render.subscriptions import find_subscribed, is_subscription
 
 
@@ -58,17 +57,20 @@ class MainImages(NamedTuple):
     images: tuple[Untrusted, ...] = ()
     tag: Untrusted = Untrusted("")
     """The main image's tag if only that is known, as when Helm values set `image.tag` but no repository."""
+    tag_of: Untrusted = Untrusted("")
+    """The chart, or the known project of a remote base, to which `tag` belongs."""
 
 
 def find_main_images(name: str, build: RenderedFolder) -> MainImages:
     """Return an application's main images; none if they're in a chart or base that wasn't rendered."""
+    build = without_definitions(build)
     chart_names = _name_own_charts(name, build)
     own_charts = [chart for chart in build.unrendered if chart.name in chart_names]
     names = [name, *sorted(chart_names - GENERAL_CHARTS)]
     if build.unrendered and not chart_names:
         names += list_prefixes(name)[1:]  # `n8n-service` beside a remote base
 
-    containers = _list_lasting_containers(name, build)
+    containers = _list_deciding(names, build)
     # OLM installs an operator from a Subscription, so Git has at most its version, and no image.
     subscribed = find_subscribed(name, build.objects)
     if subscribed and not own_charts and not _has_similar_image(containers, names):
@@ -78,8 +80,8 @@ def find_main_images(name: str, build: RenderedFolder) -> MainImages:
     may_be_unrendered = own_charts or not all(_is_helper(chart, name) for chart in build.unrendered)
     if may_be_unrendered:  # a container beside the chart is then a helper, unless it has the application's name
         containers = [container for container in containers if is_named_exactly(container, names)]
-    elif not _has_similar_image(containers, names):
-        containers = _prefer_own_jobs(containers, build, names)
+    elif not containers:
+        containers = _list_own_jobs(build, names)
 
     # An application that's named after a product, but runs nothing except a database, is that database.
     is_named_after_product = is_product(name, ()) and not is_companion(name)
@@ -112,7 +114,7 @@ def confirm_guessed_tag(name: str, main: MainImages, build: RenderedFolder) -> M
     guessed_tags = {guess.tag, *(parse_image(image).tag for image in guess.images)} - {""}
     running_tags = {parse_image(image).tag for image in main.images or of_objects(build.objects)}
     if len(guessed_tags) == 1 and guessed_tags <= running_tags:
-        return main._replace(tag=Untrusted(guessed_tags.pop()))
+        return main._replace(tag=Untrusted(guessed_tags.pop()), tag_of=guess.tag_of)
     return main
 
 
@@ -136,23 +138,16 @@ def _may_run_more(name: str, build: RenderedFolder) -> bool:
     return any(obj.is_delivery or describes_program(obj) or is_subscription(obj) for obj in others)
 
 
-def _list_lasting_containers(name: str, build: RenderedFolder) -> list[DeclaredContainer]:
-    """Return an application's long-running containers, including those that operators run for it.
-
-    If it has workloads too, or is named after the image of another custom resource, an operator's image must match its
-    name: PostgreSQL counts in `shop-postgresql`, not in `shop`.
-    """
-    containers = list_containers(build.objects, LONG_RUNNING)
+def _list_deciding(names: Sequence[str], build: RenderedFolder) -> list[DeclaredContainer]:
+    """Return the containers that say what an application is; none if nothing in its manifests runs all the time."""
+    lasting = list_containers(build.objects, LONG_RUNNING) + _list_custom_programs(names[0], build.objects)
     operated = list_operated_containers(build.objects)
+    if not (lasting or operated):
+        return []
+    jobs = [] if build.unrendered else list_containers(build.objects, SHORT_LIVED)
     other_images = filter(None, (string(obj.spec.get("image")) for obj in build.objects if not find_operator(obj)))
-    if containers or build.unrendered or any(_is_in_name(image, name) for image in other_images):
-        operated = [container for container in operated if _is_in_name(container.image, name)]
-    return containers + operated + _list_custom_programs(name, build.objects)
-
-
-def _is_in_name(image: str, name: str) -> bool:
-    runs = list_runs(name)
-    return is_own_image(image, runs) or any(is_image_of(image, *list_upstream_images(run)) for run in runs)
+    has_unseen_program = bool(build.unrendered) or any(is_in_name(image, names[0]) for image in other_images)
+    return select_deciding(names, lasting=lasting, operated=operated, jobs=jobs, has_unseen_program=has_unseen_program)
 
 
 def _list_custom_programs(name: str, objects: Sequence[Obj]) -> list[DeclaredContainer]:
@@ -166,15 +161,12 @@ def _has_similar_image(containers: Sequence[DeclaredContainer], names: Sequence[
     return any(is_similar_image(container.image, names) for container in containers)
 
 
-def _prefer_own_jobs(
-    containers: list[DeclaredContainer], build: RenderedFolder, names: Sequence[str]
-) -> list[DeclaredContainer]:
-    """Return the job containers with an image named like the application, else `containers`, else its one CronJob's."""
-    is_own = is_own_image if containers else is_similar_image
-    upstream = () if containers else list_upstream_images(names[0])
+def _list_own_jobs(build: RenderedFolder, names: Sequence[str]) -> list[DeclaredContainer]:
+    """Return the job containers with an image named like the application, else those of its one CronJob."""
+    upstream = list_upstream_images(names[0])
     jobs = list_containers(build.objects, SHORT_LIVED)
-    own = [job for job in jobs if is_own(job.image, names) or is_image_of(job.image, *upstream)]
-    return own or containers or _list_sole_job(build, names[0])
+    own = [job for job in jobs if is_similar_image(job.image, names) or is_image_of(job.image, *upstream)]
+    return own or _list_sole_job(build, names[0])
 
 
 def _list_sole_job(build: RenderedFolder, name: str) -> list[DeclaredContainer]:
@@ -192,35 +184,45 @@ def _list_sole_job(build: RenderedFolder, name: str) -> list[DeclaredContainer]:
 
 def _find_in_values(charts: Sequence[UnrenderedChart], names: Sequence[str]) -> MainImages:
     """Return the main images or tag that the values of unrendered charts, or the URLs of remote bases, give."""
+    charts = [chart for chart in charts if chart.release] or charts  # a base beside a chart may be another project
     releases = {find_bare_tag(base, names) for base in charts if not base.release} - {""}
     if len(releases) > 1:
         return MainImages()
     containers: list[DeclaredContainer] = []
     for chart in charts:
         if tag := find_bare_tag(chart, names):
-            return MainImages(tag=Untrusted(tag))
+            return _take_tag(tag, chart, names[0])
         containers += list_value_containers(chart, names)
     return _choose(containers, names)
+
+
+def _take_tag(tag: str, package: UnrenderedChart, name: str) -> MainImages:
+    """Return a tag with the chart or the project that it belongs to, so that it's never given to other software."""
+    if package.release or find_known(package.name):
+        return MainImages(tag=Untrusted(tag), tag_of=Untrusted(package.name))
+    # The name of an unknown project may be private, so it isn't recorded.
+    is_beside_product = is_product(name, ()) and not is_similar_name(package.name, name)
+    return MainImages() if is_beside_product else MainImages(tag=Untrusted(tag), tag_of=Untrusted(name))
 
 
 def _choose(containers: list[DeclaredContainer], names: Sequence[str]) -> MainImages:
     return MainImages(tuple(map(Untrusted, sorted(choose_images(containers, names)))))
 
 
-def find_release_tag(
+def add_release_tag(
     name: str, main: MainImages, build: RenderedFolder, sources: Sequence[DeclaredSource]
-) -> Untrusted:
-    """Return `main.tag`; if no tag is set, the Git tag at which the application deploys its upstream repository."""
+) -> MainImages:
+    """Return the main images; if no tag is set, with the Git tag at which the application deploys its upstream."""
     if main.tag or any(parse_image(image).tag or parse_image(image).digest for image in main.images):
-        return main.tag
+        return main
     bases = [describe_source(source) for source in sources if source.path or not source.ref]
     is_all = len(bases) == len(build.unrendered) == 1 and not has_lasting_workloads(build)
     is_in_git = not any(chart.version for chart in build.charts)
     are_values_read = set(build.unknown) <= {OTHER_REPOSITORY, NOT_PACKAGED}
     source_decides = is_all and is_in_git and are_values_read
     if source_decides and bases[0].images and is_similar_name(bases[0].name, name):
-        return Untrusted(bases[0].images[0].tag)
-    return main.tag
+        return _take_tag(bases[0].images[0].tag, bases[0], name)._replace(images=main.images)
+    return main
 
 
 def has_only_jobs(name: str, objects: Sequence[Obj]) -> bool:

@@ -12,7 +12,7 @@ from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.facts.values import Body, mapping, mappings
 from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.containers import SHORT_LIVED, has_lasting_workloads
-from kubefolio.sources.gitops.render.operated import describes_program
+from kubefolio.sources.gitops.render.operated import describes_program, is_lasting_program
 from kubefolio.sources.gitops.render.subscriptions import find_subscribed
 
 _RELEASE = re.compile(r"(?:/(?:controller-)?|[?&]ref=)(v?\d+\.\d+\.\d+)(?:/.*\.ya?ml$|&|$)")
@@ -92,6 +92,18 @@ def with_remote_sources(build: RenderedFolder, sources: Sequence[DeclaredSource]
     return replace(build, unrendered=list(map(describe_source, sources)))
 
 
+def without_definitions(build: RenderedFolder) -> RenderedFolder:
+    """Return a build without its remote sets of CRDs, if it has anything else that may run a program."""
+    others = [base for base in build.unrendered if not (base.is_definitions or _is_gateway_api(base))]
+    has_program = others or has_lasting_workloads(build) or any(map(is_lasting_program, build.objects))
+    return replace(build, unrendered=others) if has_program else build
+
+
+def _is_gateway_api(base: UnrenderedChart) -> bool:
+    """Return whether a remote base is the Gateway API, whose releases have nothing but definitions."""
+    return not base.release and base.name == "gateway-api"
+
+
 def list_remote_software(name: str, build: RenderedFolder) -> tuple[Untrusted, ...]:
     """Return the catalogue IDs of what an application installs by remote bases, an umbrella chart or a Subscription.
 
@@ -104,7 +116,7 @@ def list_remote_software(name: str, build: RenderedFolder) -> tuple[Untrusted, .
         return ()
     if build.charts:
         return _list_wrapped(build.unrendered)
-    bases = build.unrendered
+    bases = without_definitions(build).unrendered
     is_named_as_such = "crd" in name and find_known(name)
     if _has_only_definitions(build) and not is_named_as_such:
         return (Untrusted(ONLY_DEFINITIONS),)

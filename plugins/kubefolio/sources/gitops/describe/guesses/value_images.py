@@ -4,9 +4,10 @@ from collections.abc import Iterator, Sequence
 
 from kubefolio.facts.image import is_image_of, parse_image
 from kubefolio.facts.kinship import GENERAL_CHARTS, is_companion
+from kubefolio.facts.programs import is_own_image, list_upstream_images
 from kubefolio.facts.software import plain
 from kubefolio.facts.values import mapping
-from kubefolio.sources.gitops.describe.container_choice import is_among, is_own_image, list_upstream_images
+from kubefolio.sources.gitops.describe.container_choice import is_among
 from kubefolio.sources.gitops.files.repository import UnrenderedChart, ValueImage
 from kubefolio.sources.gitops.render.containers import DeclaredContainer
 
