@@ -91,6 +91,34 @@ def test_pages_only_shorten_the_name_of_known_software(place, path, image, expec
     assert shorten(deploy(place, path, image)) == [expected]
 
 
+def helm(namespace, release="cloudflared"):
+    return {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace}
+
+
+def install(name, image="runner", namespace="tools"):
+    """Return the Deployment of a Helm release."""
+    return [deployment(f"{namespace}/{name}", f"example/{image}:1.0", annotations=helm(namespace, name))]
+
+
+@pytest.mark.parametrize(
+    ("objects", "expected"),
+    [
+        (install("ledger-release"), ["ledger"]),
+        (install("ledger-helm-release"), ["ledger"]),
+        (install("press-release", "press-release"), ["press-release"]),
+        (install("todo-app"), ["todo-app"]),
+        (install("ledger-release") + install("ledger"), ["ledger", "ledger-release"]),
+        (install("ledger-release") + install("ledger-helmrelease"), ["ledger-helmrelease", "ledger-release"]),
+        (deploy("media/jellyfin-app", "", "jellyfin"), ["jellyfin"]),
+        (deploy("media/media-jellyfin-release", "", "jellyfin"), ["jellyfin"]),
+        (deploy("books/ledger-release", "", "ledger"), ["ledger"]),
+        (deploy("media/media-gitea", "media/gitea") + install("gitea-release"), ["gitea-release", "gitea"]),
+    ],
+)
+def test_pages_leave_out_a_word_for_the_deployers_object(objects, expected):
+    assert shorten(objects) == expected
+
+
 def test_a_word_that_begins_most_names_is_the_cluster():
     names = ["ledger", "pantry", "quiz"]
     assert abbreviate(*(deploy(f"tools/talos-{name}", f"apps/{name}") for name in names)) == names
@@ -123,10 +151,6 @@ def test_no_application_takes_the_name_of_another():
 def test_namesakes_are_told_apart_by_their_namespaces():
     tunnels = [deployment(f"{namespace}/cloudflared", annotations=helm(namespace)) for namespace in ("edge", "media")]
     assert shorten(tunnels) == ["cloudflared (edge)", "cloudflared (media)"]
-
-
-def helm(namespace, release="cloudflared"):
-    return {"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace}
 
 
 def test_copies_in_git_are_told_apart_by_their_environments_or_else_numbered():
@@ -204,6 +228,19 @@ def test_a_link_by_the_short_name_neither_breaks_nor_reveals_a_private_applicati
     site.succeed("build")
     for page in ("", "applications/", "architecture/"):
         assert "quizzard" not in site.read(f"site/{page}index.html")
+
+
+@pytest.mark.slow
+def test_a_release_keeps_its_address_and_the_answers_about_it(tmp_path):
+    releases = [*install("ledger-release"), *install("zebra-release"), *install("okapi-release")]
+    names = {"others": "alias", "publish": ["ledger-release"], "hide": ["zebra-release"]}
+    site = make_site(tmp_path, names, *releases)
+    site.write("docs/index.md", "# Home\n\n[One](app:ledger), [two](app:ledger-release), [three](app:zebra)\n")
+    site.succeed("build")
+    assert site.read("site/index.html").count('href="applications/ledger-release/"') == 2
+    assert ">ledger</a>" in site.read("site/applications/index.html")
+    pages = "".join(page.read_text("utf-8") for page in tmp_path.glob("site/**/*.html"))
+    assert ("zebra" in pages, "okapi" in pages) == (False, False)
 
 
 @pytest.mark.slow

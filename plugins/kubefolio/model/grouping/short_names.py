@@ -15,10 +15,13 @@ The rest has to identify the application:
   the namespace `home` stays whole.
 - It keeps the product's name, as in `rook-ceph-operator`, and is neither a word like `api` nor another product's name.
 - No other application could be called the same. Hidden and unpublished applications have no say in that.
+
+Pages also leave out a last word that only names the deployer's object, as in the HelmRelease `wiki-release`.
 """
 
 from __future__ import annotations
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -48,6 +51,10 @@ _MIN_SHARING = 3
 _MOST = 0.5
 _BEFORE_PRODUCTION = frozenset[str]().union(*STAGES[:PRODUCTION])
 """Without its last word, `wiki-staging` would pass for the real wiki."""
+_DEPLOYER_SUFFIX = re.compile(
+    r"(?P<rest>.+?)-(?P<suffix>(?:helm-?)?(?:release|chart)|helm|hr|kustomization|ks|application|app)"
+)
+"""Owners add these to the name of a HelmRelease, a Kustomization or an Application."""
 
 
 def add_short_names(
@@ -67,6 +74,13 @@ def add_short_names(
     for application in every:
         if application.name in stems and application.name not in renamed and not application.is_hidden:
             candidates.setdefault(application, set()).add(stems[application.name])
+    shortened = _shorten_all(every, published, candidates)
+    yield from _drop_suffixes(list(shortened), renamed)
+
+
+def _shorten_all(
+    every: Sequence[Application], published: Iterable[Application], candidates: Mapping[Application, set[str]]
+) -> Iterator[Application]:
     ambiguous = _find_ambiguous_names(published, candidates)
     for application in every:
         names = tuple(sorted(candidates.get(application, ()), key=lambda name: (len(name), name)))
@@ -77,6 +91,40 @@ def add_short_names(
         shortest = next(iter(unique), "")
         shown = next((name for name in unique if _may_show(name, application)), "")
         yield replace(application, shortened=shown, abbreviations=names, shortest=shortest)
+
+
+def _drop_suffixes(every: Sequence[Application], renamed: Collection[str]) -> Iterator[Application]:
+    """Yield the applications, with `wiki` shown for `wiki-release` if no other one can be called that.
+
+    The other short names come first, since owners may have written them into their files.
+    """
+    published = [each for each in every if not (each.is_hidden or ALIASED.search(each.name))]
+    bare_names = {each: _strip_suffix(each) for each in published if each.name not in renamed}
+    spellings = {each: {*each.abbreviations, bare_names.get(each, "")} for each in published}
+    ambiguous = _find_ambiguous_names(published, spellings)
+    for application in every:
+        bare = bare_names.get(application)
+        if bare and bare not in ambiguous:
+            abbreviations = tuple(dict.fromkeys((bare, *application.abbreviations)))
+            yield replace(application, shortened=bare, abbreviations=abbreviations)
+        else:
+            yield application
+
+
+def _strip_suffix(application: Application) -> str:
+    """Return the shown name without a last word for the object that deploys it; empty if it has none."""
+    name = application.plain_name
+    match = _DEPLOYER_SUFFIX.fullmatch(name)
+    if match is None or find_known(name) or not (application.deployed_by or application.declared):
+        return ""
+    images = [parse_image(image).name for image in application.images]
+    if name in images:  # the program itself is called `press-release`
+        return ""
+    rest = match["rest"]
+    is_release = application.deployed_by in ("Flux", "Helm") and match["suffix"].endswith("release")
+    programs = {*images, *(chart.name for chart in application.charts)}
+    is_its_software = application.software is not None and application.software == find_known(rest)
+    return rest if is_release or is_its_software or rest in programs else ""
 
 
 def _may_show(name: str, application: Application) -> bool:
