@@ -13,6 +13,7 @@ from kubefolio.facts.kinship import (
     RUNTIMES,
     STORE_IMAGES,
     is_same_name,
+    is_similar_name,
     is_store,
     list_runs,
 )
@@ -57,14 +58,21 @@ def select_deciding[Container: _Container](
         # PostgreSQL counts in `shop-postgresql`, but in `shop` it only serves the shop.
         operated = [container for container in operated if is_in_name(container.image, name) or is_store(name)]
     running = _without_helpers([*lasting, *operated], names)
-    if any(_is_program(container.image, names) for container in running):
-        return running
     jobs = [job for job in jobs if not is_client(job.image, name)]
     if not (running or has_unseen_program):
         return _without_helpers(jobs, names)
-    # Renovate's CronJob is the program beside its Redis.
     own_jobs = [job for job in jobs if is_own_image(job.image, names) and _is_program(job.image, names)]
-    return own_jobs or running
+    return own_jobs if own_jobs and _only_serve_a_job(running, names) else running
+
+
+def _only_serve_a_job(running: Sequence[_Container], names: Sequence[str]) -> bool:
+    """Return whether nothing that runs all the time can be the application, like the Redis or webhook of Renovate."""
+    images = [container.image for container in running if _is_program(container.image, names)]
+    programs = [parse_image(image).name for image in images]
+    if not find_known(names[0]):
+        return not programs
+    is_named_alike = any(is_similar_name(program, names[0]) or find_known(program) for program in programs)
+    return not (is_named_alike or any(is_in_name(image, names[0]) for image in images))
 
 
 def is_own_image(image: str, names: Sequence[str]) -> bool:
