@@ -20,7 +20,11 @@ from kubefolio.facts.kinship import (
 from kubefolio.facts.software import find_known
 
 _PROXIES = frozenset({"gluetun", "oauth2"})
-_ATTENDANTS = frozenset({"backup", "collector", "exporter", "init", "pgbouncer", "rbac", "reloader", "sidecar"})
+_ATTENDANTS = frozenset(
+    {"collector", "exporter", "init", "pgbouncer", "rbac", "reloader", "sidecar"}
+    | {"backup", "barman", "litestream", "pgbackrest", "rclone", "restic", "wal", "walg"}
+)
+"""Words in the names of images that watch, feed or back up another program."""
 _CHORE = re.compile(r"backup|snapshot|dump|restore|cleanup|prune|unseal|maintenance")
 _CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 

@@ -368,6 +368,10 @@ def _choose_image(name: str, of_images: Mapping[str, Software | None], *, is_ord
     known = {image: software for image, software in of_images.items() if software}
     first = next(iter(of_images.values()), None)
     is_main_program = is_ordered and first is not None and first.group == "people"
+    first_image = next(iter(of_images), "")
+    runs_own_code = is_ordered and first is None and parse_image(first_image).name in RUNTIMES
+    if runs_own_code and all(software.group != "people" for software in known.values()):
+        return None  # a tunnel or a log shipper after the owner's script is its sidecar
     makers = {parse_image(image).repository.rpartition("/")[0] for image in known}
     for image in of_images.keys() - known.keys():
         maker, _, image_name = parse_image(image).repository.rpartition("/")
