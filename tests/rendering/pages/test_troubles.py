@@ -15,6 +15,7 @@ from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.macros.variables import wrap_facts
 from kubefolio.rendering.pages.applications.record import find_record
 from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.exposure import ExposedWay
 from kubefolio.rendering.pages.map.doors import label_doors
 from tests.model.manifests import deployment, service, thing
 from tests.model.reach import HOME, NODE, PUBLIC, balancer, gateway, ingress, ingress_route, route
@@ -284,7 +285,7 @@ def test_a_failure_says_how_much_room_is_left_on_nodes_without_taints():
     ],
 )
 def test_a_gateways_label_covers_all_its_hosts(hosts, label):
-    assert label_doors({"main": hosts})[0].hosts == label
+    assert label_doors({"main": [ExposedWay("network", "main", tuple(hosts))]})[0].hosts == label
 
 
 MOVING = (
@@ -369,4 +370,5 @@ def test_a_column_that_is_nearly_all_unknown_is_left_out_with_its_remedy(unknown
 
 
 def test_hosts_without_a_domain_are_counted():
-    assert label_doors({"Tailscale": {"photos", "wiki"}}) == [("Tailscale", "2 host names")]
+    way = ExposedWay("network", "Tailscale", ("photos", "wiki"))
+    assert label_doors({"Tailscale": [way]}) == [("Tailscale", "2 host names", "")]

@@ -7,13 +7,12 @@ from typing import NamedTuple
 
 from kubefolio.facts.exposure import ZONES, Hop, Way, Zone
 from kubefolio.model.applications import Application
-from kubefolio.model.dependencies.evidence import is_tunnel_hop
 from kubefolio.model.software import index_gateway_software
 from kubefolio.privacy.aliases import if_public
 from kubefolio.rendering.diagram.software import CLOUDFLARE
 from kubefolio.rendering.diagram.text import Box
 from kubefolio.rendering.pages.base import PageData
-from kubefolio.rendering.pages.exposure import name_door, name_zone
+from kubefolio.rendering.pages.exposure import find_tunnel, name_door, name_zone
 from kubefolio.support.language import tr
 
 
@@ -76,7 +75,9 @@ def _index_ways(application: Application) -> dict[Path, list[Hop]]:
     for way in application.ways:
         if way.through and way.zone != "inside" and not way.is_entrance:
             hops[_describe_way(way, application)] += way.hops
-    return hops
+    # A door through which the internet reaches an application isn't drawn again for its doubtful hosts or ports.
+    open_doors = {path.door for path in hops if path.zone == "internet"}
+    return {path: steps for path, steps in hops.items() if path.zone != "unknown" or path.door not in open_doors}
 
 
 def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path, list[Application]]:
@@ -92,9 +93,8 @@ def _merge_paths(paths: dict[Path, list[Application]], detail: int) -> dict[Path
 
 
 def _describe_way(way: Way, application: Application) -> Path:
-    # A tunnel's rule may cover a host that the owner calls private. Its requests then come straight to the door.
-    hops = () if way.zone == "network" else way.hops
-    tunnel = next((if_public(hop.name) or hop.kind for hop in hops if is_tunnel_hop(hop)), "")
+    step = find_tunnel(way)
+    tunnel = (if_public(step.name) or step.kind) if step else ""
     if tunnel and way.through == "tunnel":
         return Path(way.zone, tunnel, "")
     if way.through == "entrypoint":  # most routes are on several
