@@ -98,6 +98,19 @@ def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
     assert shop(answered(read_folder(tmp_path, edge, proxy, route()))).zone == "network"
 
 
+@pytest.mark.parametrize(
+    ("section", "kind"),
+    [
+        ({"gateway": {"parentRefs": [{"namespace": "edge", "name": "main"}]}}, "HTTPRoute"),
+        ({"ingress": {"ingressClassName": "nginx"}}, "Ingress"),
+    ],
+)
+def test_kanidm_s_operator_makes_a_route_for_its_domain(tmp_path, section, kind):
+    server = thing("kaniop.rs/v1beta1", "Kanidm", "shop/login", {"domain": "login.example.com", **section})
+    routes = [each for found in applications(read_folder(tmp_path, gateway(), server)) for each in found.routes]
+    assert [(each.kind, each.hosts) for each in routes] == [(kind, ("login.example.com",))]
+
+
 def test_an_open_question_about_a_gateway_leaves_the_number_of_applications_exact(tmp_path):
     edge = gateway()
     edge["spec"]["addresses"] = [{"value": HOME}]

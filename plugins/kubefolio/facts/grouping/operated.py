@@ -63,6 +63,7 @@ OPERATED = {
     ("kibana.k8s.elastic.co", "Kibana"): Operated("kibana/kibana", "version", services=("{}-kb-http",)),
     ("minio.min.io", "Tenant"): Operated("minio/minio", services=("minio", "{}-hl", "{}-console")),
     ("k8s.keycloak.org", "Keycloak"): Operated("keycloak/keycloak", services=("{}-service",)),
+    ("kaniop.rs", "Kanidm"): Operated("kanidm/server"),
     ("argoproj.io", "ArgoCD"): Operated("argoproj/argocd", "version", ("{}-server",)),
     ("awx.ansible.com", "AWX"): Operated("ansible/awx", "image_version", ("{}-service",)),
     ("grafana.integreatly.org", "Grafana"): Operated("grafana/grafana", "version", services=("{}-service",)),

@@ -83,7 +83,7 @@ def expand_database_charts(build: RenderedFolder) -> RenderedFolder:
 
 
 def read_ingress_settings(obj: Obj) -> Body:
-    """Return a custom resource's spec; for Keycloak and AWX, its Ingress settings in the shape of Helm values."""
+    """Return a custom resource's spec; if its host is named apart from its route, both in the shape of Helm values."""
     spec = obj.spec
     if obj.kind == "Keycloak":  # the operator makes one unless it's switched off
         address = string(dotted(spec, "hostname.hostname"))
@@ -92,4 +92,7 @@ def read_ingress_settings(obj: Obj) -> Body:
     if obj.kind == "AWX" and string(spec.get("ingress_type")).lower() == "ingress":
         hosts = [entry.get("hostname") for entry in mappings(spec.get("ingress_hosts"))] or [spec.get("hostname")]
         return {"ingress": {"hosts": hosts, "className": spec.get("ingress_class_name")}}
+    if obj.kind == "Kanidm":
+        sections = [key for key in ("ingress", "gateway") if isinstance(spec.get(key), dict)]
+        return {key: spec[key] | {"host": spec.get("domain")} for key in sections}
     return spec
