@@ -162,6 +162,29 @@ def test_a_sync_path_from_outside_of_git_is_reported(world):
     assert [(part.kind, part.places) for part in unread] == [("unrendered", ("shared/instance.yaml",))]
 
 
+def test_a_repository_that_includes_this_one_is_another_although_it_has_the_same_folders(repository):
+    def source(name, spec):
+        head = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\n"
+        return f"{head}metadata: {{name: {name}, namespace: flux-system}}\nspec: {{{spec}}}"
+
+    files = {
+        "clusters/home/public.yaml": source("flux-system", f"url: '{URL}'"),
+        "clusters/home/rest.yaml": source("rest", f"url: '{URL}-rest', include: [repository: {{name: flux-system}}]"),
+        "apps/home/notes.yaml": release("notes"),
+        "infrastructure/home/proxy.yaml": release("proxy"),
+    }
+    for layer in ("apps", "infrastructure"):
+        private = kustomization(f"private-{layer}", f"./{layer}/home").replace("name: flux-system}", "name: rest}")
+        files[f"clusters/home/{layer}.yaml"] = kustomization(layer, f"./{layer}/home")
+        files[f"clusters/home/private-{layer}.yaml"] = private
+    repository.commit(files, "Add applications")
+    repository.git("remote", "add", "origin", URL)
+    facts = read(GitopsSettings(url=str(repository.root)), None)
+    assert {each.name for each in facts.declared if each.is_application} == {"notes", "proxy"}
+    places = ("clusters/home/private-apps.yaml", "clusters/home/private-infrastructure.yaml")
+    assert [(part.kind, part.places) for part in facts.repository.unread] == [("repository", places)]
+
+
 def test_releases_count_beside_kustomizations_of_another_repository_with_the_same_folders(repository):
     source = "apiVersion: source.toolkit.fluxcd.io/v1\nkind: GitRepository\n"
     source += "metadata: {name: wiki, namespace: flux-system}\nspec: {url: 'https://git.example.org/me/programs'}"

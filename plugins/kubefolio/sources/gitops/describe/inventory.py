@@ -27,6 +27,8 @@ from kubefolio.sources.gitops.render.operated import is_lasting_program
 _CARRIERS = APPLICATION_CHARTS | {"raw", "common"}
 """Charts that only create other objects from their values, and run no software."""
 _DEFINITIONS = re.compile(r"\bcrds?\b|-api$")
+_PRIVATE = re.compile(r"\bprivate\b")
+"""In a name like `private-apps`, it only says which repository the applications are in."""
 
 
 def list_applications(nodes: Sequence[DeliveryNode], delivery: DeliveryTree) -> tuple[DeclaredApplication, ...]:
@@ -108,7 +110,7 @@ def _is_application(node: DeliveryNode, unit: DeclaredApplication) -> bool:
     """
     if unit.role == "app":
         return not _is_unread_app_of_apps(unit)
-    if node.children or is_collection(unit.name):
+    if node.children or is_collection(_PRIVATE.sub("", unit.name)):
         return False
     holds_secrets = unit.name.endswith("secrets") and not is_product(unit.name, ())
     has_program = bool(unit.images) or any(map(is_lasting_program, node.build.objects))

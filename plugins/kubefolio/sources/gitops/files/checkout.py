@@ -304,6 +304,7 @@ class OwnRepository:
         self.tree = tree
         self._urls = {normal(url): url for url in urls}
         self._paths: dict[str, list[str]] = defaultdict(list)
+        self._remotes = frozenset(self._urls)
         self.own = set(self._urls)
         self.names: set[str] = set()
         self.learn(named)
@@ -350,6 +351,10 @@ class OwnRepository:
             if normal("/".join(parts[:end])) in self.own:
                 return join("", "/".join(parts[end:]))
         return None
+
+    def is_remote(self, url: str) -> bool:
+        """Return whether a URL is known to be this repository's, and not only guessed from the paths used with it."""
+        return normal(url) in self._remotes
 
     def is_own(self, url: str, path: str = "") -> bool:
         """Return whether a URL means the repository being read; if no URL is known, whether `path` exists in it."""

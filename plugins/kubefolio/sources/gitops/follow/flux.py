@@ -124,12 +124,21 @@ class Flux:
         """Return this repository's folder for a path in a Flux source; None if the source is another repository."""
         source = self.find(ref, "")
         url = string(source.spec.get("url")) if source is not None else ""
+        if source is not None and self._builds_on_this_repository(source):
+            return None
         if ref.get("kind") == "GitRepository":
             return join("", path) if not url or "${" in url or self.own.is_own(url, path) else None
         root = self.artifact_root(string(ref.get("name")), url, path)
         if root is None and not self.own.exists(path):
             return None
         return join(root or "", path.lstrip("/"))
+
+    def _builds_on_this_repository(self, source: Obj) -> bool:
+        """Return whether a GitRepository is another one that includes this one. Its folders often have our names."""
+        names = (dotted(entry, "repository.name") for entry in mappings(source.spec.get("include")))
+        included = filter(None, (self.find({"kind": source.kind, "name": name}, source.namespace) for name in names))
+        includes_this = any(self.own.is_remote(string(other.spec.get("url"))) for other in included)
+        return includes_this and not self.own.is_remote(string(source.spec.get("url")))
 
     def artifact_root(self, name: str, url: str, wanted: str = "") -> str | None:
         """Return the folder that an OCI artifact was built from: the one holding most paths that Flux applies from it.
