@@ -42,6 +42,8 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     """The number of its charts and remote bases whose objects are missing here."""
     hashed: Private[tuple[tuple[Untrusted, Untrusted, Untrusted], ...]] = ()
     """Kind, namespace and name of each Secret and ConfigMap to whose name kustomize adds a hash."""
+    claim_refs: Private[tuple[tuple[Untrusted, Untrusted, Untrusted], ...]] = ()
+    """The name of each PersistentVolume that's reserved for a claim, with that claim's namespace and name."""
 
     pods: Private[tuple[Pod, ...]] = ()
     deployments: Private[tuple[Workload, ...]] = ()
@@ -79,5 +81,5 @@ class Rendered(msgspec.Struct, frozen=True, omit_defaults=True):
     """Empty once its source has made the rows of the named kinds."""
 
 
-_OWN_FIELDS = ("files", "unrendered", "hashed", "schedules", "start_secrets", "custom")
+_OWN_FIELDS = ("files", "unrendered", "hashed", "claim_refs", "schedules", "start_secrets", "custom")
 OBJECT_FIELDS = tuple(field for field in Rendered.__struct_fields__ if field not in _OWN_FIELDS)

@@ -13,6 +13,7 @@ from kubefolio.facts.merge import known_routes, seen
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.measures.base import Measure, Unit, Value, share
 from kubefolio.model.applications import Application
+from kubefolio.model.data.shares import SizeCounter
 from kubefolio.model.etcd import find_etcd_members
 from kubefolio.model.platform import platform
 from kubefolio.model.software import software_catalogue
@@ -322,6 +323,12 @@ WORKLOADS = (
     ),
 )
 
+
+def _add_requested_storage(facts: FactSet) -> int:
+    counter = SizeCounter(facts)
+    return sum(need(counter.count(claim, claim.requested_bytes)) for claim in facts.volume_claims.known)
+
+
 NETWORK_AND_STORAGE = (
     _total("services.total", "Services", "services"),
     Measure(
@@ -360,8 +367,8 @@ NETWORK_AND_STORAGE = (
     Measure(
         "storage.requested",
         "Storage requested",
-        "Sum of what all PersistentVolumeClaims request; replicas are not counted.",
-        lambda facts: sum(need(claim.requested_bytes) for claim in facts.volume_claims.known),
+        "Sum of what all PersistentVolumeClaims request, without replicas. Shared storage counts once.",
+        _add_requested_storage,
         "bytes",
         adds_up=True,
     ),

@@ -1,6 +1,7 @@
 """Which share or folder a volume is, whether a pod or a PersistentVolume names it."""
 
 from functools import partial
+from hashlib import sha256
 
 import msgspec
 
@@ -13,6 +14,13 @@ from kubefolio.integrations.shared.decode import Text, Wire
 class FolderWire(Wire):
     """The source of a `hostPath` or a `local` volume."""
 
+    path: str | None = None
+
+
+class CephFsWire(Wire):
+    """The source of a volume on CephFS, from before CSI."""
+
+    monitors: list[str] | None = None
     path: str | None = None
 
 
@@ -39,6 +47,24 @@ def find_location(
     if folder := host_path or local:
         return Location("hostPath" if host_path else "local", Text(folder.path or ""))
     return _find_csi_share(driver or "", attributes) if attributes else None
+
+
+def digest_handle(
+    driver: str | None, handle: str | None, attributes: AttributesWire | None, cephfs: CephFsWire | None
+) -> tuple[str, ...]:
+    """Return a volume's `handle`. Only digests are kept, since a driver may put anything into its `volumeHandle`."""
+    read = partial(read_attribute, attributes)
+    if cephfs:
+        system = " ".join(sorted(cephfs.monitors or ()))
+        path = cephfs.path or ""
+    elif "cephfs" in (driver or "") and (path := read("rootPath") or read("subvolumePath")):
+        system = f"{read('clusterID')} {read('fsName')}"  # each static volume has a handle of its own
+    elif handle:
+        system = f"{driver} {handle}"
+        path = ""
+    else:
+        return ()
+    return tuple(sha256(name.encode()).hexdigest()[:16] for name in (system, *path.split("/")) if name)
 
 
 def _find_csi_share(driver: str, attributes: AttributesWire) -> Location | None:

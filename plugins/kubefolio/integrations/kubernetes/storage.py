@@ -3,7 +3,13 @@
 import re
 from datetime import datetime
 
-from kubefolio.integrations.kubernetes.locations import AttributesWire, FolderWire, find_location, read_attribute
+from kubefolio.integrations.kubernetes.locations import (
+    AttributesWire,
+    FolderWire,
+    digest_handle,
+    find_location,
+    read_attribute,
+)
 from kubefolio.integrations.kubernetes.scheduling import OF_VOLUME, NfsWire, TermWire
 from kubefolio.integrations.shared.common import (
     LABELS,
@@ -96,6 +102,7 @@ KINDS = (
         stated_backup=constant(value=False),
         stated_off_cluster=constant(value=False),
         named_by=constant(value=""),
+        share_number=constant(value=0),
     ),
     Kind(
         "volumes",
@@ -111,6 +118,7 @@ KINDS = (
         location=convert(find_location, "spec.nfs", "spec.hostPath", "spec.csi.driver", ATTRIBUTES, "spec.local"),
         longhorn_volume=convert(_read_longhorn_handle, "metadata.name", "spec.csi.driver", "spec.csi.volumeHandle"),
         released_at=convert(_read_released_at, "status.phase", "status.lastPhaseTransitionTime"),
+        handle=convert(digest_handle, "spec.csi.driver", "spec.csi.volumeHandle", ATTRIBUTES, "spec.cephfs"),
         server_number=constant(value=0),
     ),
 )

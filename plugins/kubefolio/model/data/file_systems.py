@@ -11,6 +11,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import Volume, VolumeClaim
+from kubefolio.model.data.shares import index_shares
 
 ByClaim = Mapping[tuple[str, ...], float]
 _TOLERANCE = 0.005
@@ -46,16 +47,15 @@ def find_shared_claims(facts: FactSet, used_bytes: ByClaim, sizes: ByClaim) -> d
     Two addresses may be one server, so such claims have no bytes of their own, but they stay two file systems.
     """
     volumes = {volume.name: volume for volume in seen(facts.volumes)}
+    shares = index_shares(facts)
     nodes = {(pod.namespace, name): pod.node for pod in seen(facts.pods) if not pod.is_finished for name in pod.claims}
     by_node = defaultdict[str, list[_Report]](list)
     for claim in seen(facts.volume_claims):
         key = (claim.namespace, claim.name)
         volume = volumes.get(claim.volume)
-        if (
-            key not in used_bytes
-            or not sizes.get(key)
-            or not _may_be_folder(claim, volume, used_bytes[key], sizes[key])
-        ):
+        if key not in used_bytes or not sizes.get(key):
+            continue
+        if claim not in shares and not _may_be_folder(claim, volume, used_bytes[key], sizes[key]):
             continue
         node = nodes.get(key, "") if volume and volume.is_node_bound is True else ""
         server = (volume.server or volume.server_number or volume.driver) if volume else ""

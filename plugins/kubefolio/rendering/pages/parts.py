@@ -7,10 +7,12 @@ from typing import NamedTuple
 
 from kubefolio.facts.base import Missing, attempt, need
 from kubefolio.facts.cluster import Node
+from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.measures.base import format_value
 from kubefolio.model.applications import Application
+from kubefolio.model.data.shares import count_sizes
 from kubefolio.model.usage.nodes import add_up_sizes
 from kubefolio.support.language import tr, trn
 
@@ -91,14 +93,19 @@ def name_namespace(application: Application) -> str:
     return tr("Not known") if application.declared and not application.gitops else tr("Several")
 
 
-def describe_total_size(application: Application) -> str:
+def describe_claim_size(claim: VolumeClaim) -> str:
+    """Return the size of one volume."""
+    return tr("Size not known") if isinstance(claim.size, Missing) else format_size(claim.size)
+
+
+def describe_total_size(facts: FactSet, application: Application) -> str:
     """Return the size of an application's volumes together."""
-    return describe_size(application.claims, may_have_more=application.may_have_more)
+    return describe_size(facts, application.claims, may_have_more=application.may_have_more)
 
 
-def describe_size(claims: Collection[VolumeClaim], *, may_have_more: bool = False) -> str:
+def describe_size(facts: FactSet, claims: Collection[VolumeClaim], *, may_have_more: bool = False) -> str:
     """Return the size of some volumes together; "at least" if one has no known size, or if there may be more."""
-    sizes = [claim.size for claim in claims if not isinstance(claim.size, Missing)]
+    sizes = [size for size in count_sizes(facts, claims) if not isinstance(size, Missing)]
     if not sizes:
         return tr("Size not known")
     size = format_size(sum(sizes))

@@ -79,7 +79,7 @@ def list_declared_facts(page_data: PageData, application: Application) -> Iterat
     if application.charts:
         yield Detail(tr("Chart"), ", ".join(map(format_chart, application.charts)))
     if application.claims:
-        yield Detail(tr("Storage"), describe_total_size(application))
+        yield Detail(tr("Storage"), describe_total_size(page_data.facts, application))
     history = application.declared.history if application.declared else None
     if history and history.last_changed_at:
         is_of_release = history.kind == "HelmRelease"  # the objects beside it may have changed later

@@ -13,6 +13,7 @@ from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.stores import STORES
 from kubefolio.facts.workloads import Pod, Workload
 from kubefolio.model.applications import Application
+from kubefolio.model.data.shares import find_sharing
 from kubefolio.model.data.storage import name_class
 from kubefolio.model.ownership import key_of
 from kubefolio.model.selection import selects
@@ -93,16 +94,20 @@ _Volumes = Mapping[tuple[str, str], VolumeGauge]
 
 def list_floors(page_data: PageData, application: Application) -> tuple[Floor, ...]:
     """Return the floors, the exposed ones first."""
-    volumes: _Volumes = {(claim.namespace, claim.name): _draw_volume(page_data, claim) for claim in application.claims}
+    sharing = find_sharing(page_data.facts, application.claims)
+    volumes: _Volumes = {
+        (claim.namespace, claim.name): _draw_volume(page_data, claim, is_shared=claim in sharing)
+        for claim in application.claims
+    }
     if not application.is_local:
         return _list_declared_floors(application, volumes)
     floors = _list_running_floors(page_data, application, volumes)
     return tuple(sorted(floors, key=lambda floor: not floor.is_open))
 
 
-def _draw_volume(page_data: PageData, claim: VolumeClaim) -> VolumeGauge:
+def _draw_volume(page_data: PageData, claim: VolumeClaim, *, is_shared: bool) -> VolumeGauge:
     name = "" if claim.named_by else if_public(claim.name)
-    volume = replace(describe_volume(page_data, claim), name=name)
+    volume = replace(describe_volume(page_data, claim), name=name, is_shared=is_shared)
     return replace(volume, storage_class=name_class(claim)) if page_data.site.is_private else volume
 
 

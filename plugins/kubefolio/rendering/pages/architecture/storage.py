@@ -12,10 +12,11 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
 from kubefolio.facts.storage import StorageClass, VolumeClaim
 from kubefolio.measures.base import format_value
+from kubefolio.model.data.shares import find_sharing
 from kubefolio.model.data.storage import find_newer_backup, list_faulted
 from kubefolio.rendering.components.links import APPLICATIONS, ARCHITECTURE, relative
 from kubefolio.rendering.pages.base import PageData
-from kubefolio.rendering.pages.parts import HeadedNote, describe_size
+from kubefolio.rendering.pages.parts import HeadedNote, describe_claim_size, describe_size
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_percent, tr, trn
 
@@ -85,6 +86,8 @@ class StorageSection:
     """Storage systems by name, with their health and usage."""
     faulted: tuple[str, ...] = ()
     """The claims whose volume is lost, or has no usable replica."""
+    has_shared: bool = False
+    """Whether several volumes name the same storage."""
 
 
 def build_storage_section(page_data: PageData) -> StorageSection:
@@ -93,7 +96,8 @@ def build_storage_section(page_data: PageData) -> StorageSection:
     unprotected = tuple(_list_unprotected(page_data, claims))
     summary = ""
     if claims:
-        summary = trn("{size} in {count} volume", "{size} in {count} volumes", len(claims), size=describe_size(claims))
+        size = describe_size(page_data.facts, claims)
+        summary = trn("{size} in {count} volume", "{size} in {count} volumes", len(claims), size=size)
     return StorageSection(
         summary=summary,
         classes=tuple(_list_classes(page_data, claims)),
@@ -107,6 +111,7 @@ def build_storage_section(page_data: PageData) -> StorageSection:
         gaps_label=page_data.site.gaps_label,
         systems=tuple(_list_systems(page_data)),
         faulted=tuple(_name_faulted(page_data, claims)),
+        has_shared=bool(find_sharing(page_data.facts, claims)),
     )
 
 
@@ -121,10 +126,13 @@ def _list_classes(page_data: PageData, claims: Sequence[VolumeClaim]) -> Iterato
             name=storage_class.name,
             provisioner=storage_class.provisioner,
             volumes="" if is_unread else str(len(in_class)),
-            requested=describe_size(in_class) if in_class else "",
+            requested=describe_size(page_data.facts, in_class) if in_class else "",
             policies=", ".join(_list_policies(storage_class)),
             link=f"{inventory}?class={quote(storage_class.name)}" if can_link and storage_class.name in used else "",
         )
+    names = {storage_class.name for storage_class in seen(page_data.facts.storage_classes)}
+    if names and (others := [claim for claim in claims if claim.storage_class not in names]):
+        yield ClassRow(tr("Other volumes"), "", str(len(others)), describe_size(page_data.facts, others), "")
 
 
 def _list_policies(storage_class: StorageClass) -> Iterator[str]:
@@ -193,11 +201,13 @@ def _list_unprotected(page_data: PageData, claims: Sequence[VolumeClaim]) -> Ite
     unprotected = [claim for claim in claims if claim.holds_own_data and page_data.storage.of(claim).stays_in_cluster]
     if unnamed := hidden.intersection(unprotected):
         count = trn("{count} volume", "{count} volumes", len(unnamed))
-        yield UnprotectedVolume(tr("Other volumes"), describe_size(unnamed), count)
-    for claim in sorted(unprotected, key=_largest_first):
-        if claim not in hidden:
-            owner = owners.get((claim.namespace, claim.name), claim.namespace)
-            yield UnprotectedVolume(claim.name, describe_size([claim]), owner)
+        yield UnprotectedVolume(tr("Other volumes"), describe_size(page_data.facts, unnamed), count)
+    named = [claim for claim in unprotected if claim not in hidden]
+    sharing = find_sharing(page_data.facts, named)
+    for claim in sorted(named, key=_largest_first):
+        owner = owners.get((claim.namespace, claim.name), claim.namespace)
+        size = describe_claim_size(claim)
+        yield UnprotectedVolume(claim.name, tr("{size}, shared", size=size) if claim in sharing else size, owner)
 
 
 def _largest_first(claim: VolumeClaim) -> tuple[float, str, str]:

@@ -114,7 +114,7 @@ def _describe_stage(page_data: PageData, stage: Stage, room: int) -> RebuildStep
     data = trn("{count} volume", "{count} volumes", len(volumes)) if volumes else ""
     lost = ""
     if page_data.site.shows_gaps and page_data.has_cluster:
-        lost = describe_lost(volumes)
+        lost = describe_lost(page_data, volumes)
         oldest = date_backups(volumes)
         if oldest and page_data.observed_at:
             age = max(page_data.observed_at - oldest, timedelta())

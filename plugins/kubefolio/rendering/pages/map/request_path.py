@@ -95,7 +95,7 @@ def _list_pod_steps(application: Application) -> Iterator[PathStep]:
 
 def _list_storage_steps(page_data: PageData, application: Application) -> Iterator[PathStep]:
     claims = application.claims
-    size = describe_total_size(application)
+    size = describe_total_size(page_data.facts, application)
     yield PathStep(tr("Storage"), size, trn("{count} volume", "{count} volumes", len(claims)))
     if not page_data.site.shows_gaps:
         return

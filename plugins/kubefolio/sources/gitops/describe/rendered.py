@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from kubefolio.facts.base import Untrusted
 from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, CustomManifest, Rendered
 from kubefolio.facts.security import SecretStore
@@ -53,7 +54,8 @@ def read_rendered(build: RenderedFolder, place: ReleaseName) -> Rendered:
     unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # remote bases of CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
-    return Rendered(tuple(files), unrendered, hashed, **{field: tuple(parsed) for field, parsed in facts.items()})
+    parsed = {field: tuple(of_kind) for field, of_kind in facts.items()}
+    return Rendered(tuple(files), unrendered, hashed, tuple(_list_claim_refs(objects)), **parsed)
 
 
 def list_custom(
@@ -65,6 +67,12 @@ def list_custom(
             names = (obj.group, obj.kind, place.of(obj).namespace, obj.name, obj.file)
             group, kind, namespace, name, file = map(text, names)
             yield CustomManifest(group, kind, namespace, name, file, has_own_namespace=bool(obj.namespace))
+
+
+def _list_claim_refs(objects: list[Obj]) -> Iterator[tuple[Untrusted, Untrusted, Untrusted]]:
+    for obj in objects:
+        if obj.kind == "PersistentVolume" and (claim := mapping(obj.spec.get("claimRef"))):
+            yield text(obj.name), text(claim.get("namespace")), text(claim.get("name"))
 
 
 def _list_embedded_stores(build: RenderedFolder, place: ReleaseName) -> Iterator[tuple[Obj, str]]:

@@ -467,7 +467,11 @@ def _read_spec(volume: Body) -> Body:
     classes = (string(volume.get(key)) for key in _CLASSES)
     resources = {"requests": {"storage": size}} if size else None
     unnamed = "" if volume.get("storageClassName") == "" and "resources" in volume else None  # as in a manifest
-    return {"resources": resources, "storageClassName": next(filter(None, classes), unnamed)}
+    return {
+        "resources": resources,
+        "storageClassName": next(filter(None, classes), unnamed),
+        "volumeName": string(volume.get("volumeName")),
+    }
 
 
 def _name_path(path: tuple[str, ...]) -> tuple[str, ...]:
