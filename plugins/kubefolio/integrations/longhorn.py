@@ -361,7 +361,7 @@ def list_redundancy(facts: FactSet) -> Iterator[Redundancy]:
 def _list_disks(facts: FactSet) -> Iterator[NodeDisks]:
     for node in seen(facts.longhorn_nodes):
         if node.capacity_bytes:
-            yield NodeDisks(node.name, node.capacity_bytes, node.available_bytes, node.scheduled_bytes)
+            yield NodeDisks(node.name, node.capacity_bytes, node.available_bytes, node.scheduled_bytes, "Longhorn")
 
 
 def _parse_size(size: str | int | None) -> int | Missing:

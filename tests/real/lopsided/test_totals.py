@@ -8,6 +8,7 @@ from collections import Counter
 import pytest
 from bs4 import BeautifulSoup
 
+from kubefolio.collect.read import read_example
 from kubefolio.rendering.portfolio.picture import draw_card
 from tests.cli.test_try import running
 from tests.model.reach import TUNNEL
@@ -15,6 +16,7 @@ from tests.real.lopsided import repositories
 from tests.real.lopsided.clusters import LopsidedCluster
 from tests.real.lopsided.site import write_dump
 from tests.real.stacks.site import run
+from tests.rendering.pages.test_troubles import show
 
 CLUSTERS = [
     *(pytest.param((seed, None), id=str(seed), marks=pytest.mark.xdist_group(f"totals-{seed}")) for seed in (0, 3, 9)),
@@ -39,8 +41,19 @@ def write_cluster(folder, seed, shape=None):
     cluster = LopsidedCluster(seed, int(time.time()), shape)
     for namespace in cluster.list_kind("Namespace"):
         namespace["metadata"]["uid"] += f"-{seed}"  # that of kube-system tells clusters apart
+    share_volumes(cluster)
     write_dump([*cluster.objects, *([TUNNEL] if seed % 2 else [])], folder)
     return cluster
+
+
+def share_volumes(cluster):
+    """Put every third volume on one NFS export, and every other third on one disk, whatever sizes they declare."""
+    volumes = cluster.list_kind("PersistentVolume")
+    for volume in volumes[::3]:
+        del volume["spec"]["csi"]
+        volume["spec"]["nfs"] = {"server": "nas.example.org", "path": "/tank"}
+    for volume in volumes[1::3]:
+        volume["spec"]["csi"]["volumeHandle"] = "one-disk"
 
 
 def configure(folder, options):
@@ -52,16 +65,28 @@ def configure(folder, options):
 
 
 @pytest.fixture(scope="module", params=CLUSTERS)
-def site(request, tmp_path_factory):
-    """Return a public site with its audit, on which every third application is hidden."""
+def cluster_in_folder(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("totals")
-    cluster = write_cluster(folder / "dump", *request.param)
+    return write_cluster(folder / "dump", *request.param), folder
+
+
+@pytest.fixture(scope="module")
+def site(cluster_in_folder):
+    """Return a public site with its audit, on which every third application is hidden."""
+    cluster, folder = cluster_in_folder
     names = {"publish": cluster.names[::3], "hide": cluster.names[1::3]}
     decisions = {"software": "publish", "audit": "publish", "gaps": "publish", "names": names}
     (folder / "public.yml").write_text(json.dumps(decisions))
     configure(folder, {"sources": {"kubernetes": {"dump": "dump"}}})
     run(folder, "build", "--no-strict")
     return folder / "site"
+
+
+@pytest.fixture(scope="module")
+def demo():
+    """Return the demo's private pages by address. Unlike the seeded clusters, it has Prometheus."""
+    pages = show(read_example())
+    return lambda address: BeautifulSoup(pages[address], "html.parser")
 
 
 def read(site, address):
@@ -74,6 +99,17 @@ def words(element):
 
 def numbers(text):
     return [int(number.replace(",", "")) for number in re.findall(r"\d+(?:,\d{3})*", text)]
+
+
+def sizes(text):
+    """Return the sizes in a text, in bytes."""
+    written = re.findall(r"([\d,.]+) (B|.iB)", text)
+    return [float(number.replace(",", "")) * 1024 ** "BKMGTP".index(unit[0]) for number, unit in written]
+
+
+def about(amount):
+    """Sizes have one decimal, so each may be 5% off."""
+    return pytest.approx(amount, rel=0.05)
 
 
 def count_listed(entry):
@@ -126,6 +162,46 @@ def check_try(folder, source, page):
     assert list(printed) == [(count, name) for _, count, name in read_zones(page)]
 
 
+def check_metrics(page, applications):
+    """Assert that the Metrics page accounts for some applications, and return the columns of bytes that add up.
+
+    Any other column needs a sentence that says why it doesn't.
+    """
+    table = page.select_one("#applications table")
+    rest = [words(title) for title in table.select("tfoot th")]
+    counted = sum(sum(numbers(title)) for title in rest if "application" in title)
+    assert len(table.select("tbody tr")) + counted == applications
+    titles, *rows, total = ([words(cell) for cell in row.select("th, td")] for row in table.select("tr"))
+    checked = []
+    for column, title in enumerate(titles):
+        if whole := sizes(total[column]):
+            parts = sum(sum(sizes(row[column])) for row in rows)
+            if parts == about(whole[0]):
+                checked.append(title)
+            else:
+                reason = "nodes that the totals leave out" if parts > whole[0] else "Hidden applications are not listed"
+                assert reason in words(page.select_one("#applications")), title
+    return checked
+
+
+def check_filters(page, zones):
+    """Assert that a choice gives as many rows as the same words do elsewhere: on the map, or above a group."""
+    rows = page.select(".kf-apps tr[data-state]")
+    summary = words(page.select_one(".kf-sum"))
+    hidden = numbers(summary)[0] - len(rows)
+    by_group = Counter(words(row.find_previous("th", scope="rowgroup") or page.h1) for row in rows)
+    for option in page.select('select[name="state"] option:not([value=""])'):
+        chosen = sum(row["data-state"] == option["value"] for row in rows)
+        assert chosen == by_group.get(words(option), chosen) > 0
+        assert not re.search(rf"\d {words(option)}[,.]", summary, re.IGNORECASE)
+    on_map = {name: count for _, count, name in zones}
+    for option in page.select('select[name="zone"] option:not([value=""])'):
+        chosen = sum(row["data-zone"] == option["value"] for row in rows)
+        drawn = sum(on_map.get(name, 0) for name in words(option).split(" / "))
+        if drawn:
+            assert drawn - hidden <= chosen <= drawn, words(option)
+
+
 def test_each_zone_counts_its_list_and_the_zones_add_up(site):
     assert check_map(read(site, "architecture")) > 1
 
@@ -144,6 +220,46 @@ def test_the_map_and_the_list_count_each_application_by_its_health_once(site):
     total, _, listed = words(read(site, "applications").select_one(".kf-sum")).partition(": ")
     assert numbers(total) == [read_total(site)]
     assert listed.startswith(f"{health}.")
+
+
+def test_shared_storage_counts_once_on_the_map_and_in_the_table(site, cluster_in_folder):
+    cluster, _ = cluster_in_folder
+    declared = [int(volume["spec"]["capacity"]["storage"]) for volume in cluster.list_kind("PersistentVolume")]
+    total = about(max(declared[::3]) + max(declared[1::3]) + sum(declared[2::3]))
+    page = read(site, "architecture")
+    assert sizes(words(page.find("h2", string="Storage").parent)) == [total]
+    assert sum(sizes(words(caption))[0] for caption in page.select(".keep figcaption")) == total
+    assert sum(sizes(words(block))[0] for block in page.select(".vol small")) == total
+
+
+def test_metrics_accounts_for_every_listed_application(site):
+    check_metrics(read(site, "metrics"), len(read(site, "applications").select(".kf-apps tr[data-state]")))
+
+
+def test_the_filters_agree_with_the_groups_and_the_map(site):
+    check_filters(read(site, "applications"), read_zones(read(site, "architecture")))
+
+
+def test_the_demos_metrics_and_filters_add_up(demo):
+    total = check_map(demo("architecture"))
+    assert check_metrics(demo("metrics"), total) == ["Memory", "Memory requested", "Data in volumes"]
+    check_filters(demo("applications"), read_zones(demo("architecture")))
+
+
+def test_the_demos_charts_end_with_their_headline_or_say_why_not(demo):
+    for address in ("metrics", "applications/ai-chat", "applications/paperless-ngx"):
+        headlines = demo(address).select("dd.is-amount:has(+ dd svg[data-unit$=iB])")
+        assert headlines
+        for headline in headlines:
+            chart = headline.find_next("svg")
+            last = chart.select("path")[-1]["d"].split()[-1].lstrip("-")
+            assert sizes(words(headline.b)) == [about(*sizes(f"{last} {chart['data-unit']}"))]
+    assert "a 15-minute average. The line has 4-hour averages" in words(demo("applications/ai-chat"))
+
+
+def test_the_demos_disks_name_their_sources(demo):
+    assert "Only the disks that Longhorn uses" in words(demo("architecture"))
+    assert "that Prometheus monitors" in words(demo("metrics").select_one("#nodes"))
 
 
 def test_the_markdown_copy_has_the_zones(site):

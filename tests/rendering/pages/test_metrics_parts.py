@@ -14,6 +14,7 @@ from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import deployment, thing
 from tests.privacy import public
 from tests.rendering.pages.drawn import read_charts
+from tests.rendering.pages.measured import add_week, container, list_objects
 from tests.rendering.pages.rendered import read_rows, read_texts
 from tests.rendering.pages.test_metrics import (
     APPLICATIONS,
@@ -212,3 +213,25 @@ def test_a_cluster_of_virtual_nodes_has_no_capacity():
     assert measure_all(facts)["cpu.capacity"].value.missing == "all nodes are virtual"
     assert read_texts(show(facts), TOTALS) == []
     assert "The totals leave out 1 virtual node" in show(facts)
+
+
+def test_the_data_in_volumes_adds_up_and_counts_a_volume_of_two_applications_once():
+    objects = [
+        *list_objects("shop", [container()], gibs=10),
+        *list_objects("wiki", [container()], gibs=10, namespace="docs"),
+        *list_objects("notes", [container()], gibs=10, namespace="docs")[:-1],
+        list_objects("gone", [container()], gibs=10)[-1],
+        *list_objects("stopped", [container()], pods=0),
+    ]
+    page = show(add_week(read_objects([node("ash"), *objects])))
+    rows = read_rows(page, APPLICATIONS, "Data in volumes", part=":is(tbody, tfoot)")
+    assert {name: cell.removeprefix("Data in volumes ") for name, (cell,) in rows.items()} == {
+        "shop": "7.8 GiB",
+        "wiki": "Shared",
+        "notes": "Shared",
+        "1 application with no running pod": "",
+        "Shared volumes": "7.8 GiB",
+        "Other volumes": "7.8 GiB",
+        "System (outside pods)": "",
+        "Cluster": "23.3 GiB",
+    }

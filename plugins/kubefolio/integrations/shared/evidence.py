@@ -255,6 +255,8 @@ class NodeDisks:
     available_bytes: int
     scheduled_bytes: int
     """Promised to volumes, written or not."""
+    system: str
+    """Who reports these numbers, such as `Longhorn`."""
 
 
 @frozen

@@ -13,7 +13,7 @@ from kubefolio.facts.workloads import Pod
 from kubefolio.measures.queries import STEP_OF_USE_S
 from kubefolio.model.applications import Application
 from kubefolio.model.usage.peaks import Peaks
-from kubefolio.model.usage.pods import list_running
+from kubefolio.model.usage.pods import CurrentUsage, list_running
 from kubefolio.rendering.components.chart import ChartWindow, LevelLine, draw_chart
 from kubefolio.rendering.components.usage import Use
 from kubefolio.rendering.pages.base import PageData
@@ -31,6 +31,8 @@ class UsageChart(NamedTuple):
     amount: str
     detail: str
     drawing: Markup
+    note: str = ""
+    """Why the amount differs from the end of the line."""
 
 
 def list_usage_charts(page_data: PageData, application: Application) -> Iterator[UsageChart]:
@@ -42,18 +44,21 @@ def list_usage_charts(page_data: PageData, application: Application) -> Iterator
     for resource, use in zip((CPU, MEMORY), page_data.usage[application], strict=False):
         if not use.step_s:  # the query has no answer, or there's only the current value
             continue
-        now = read_amount(resource, page_data.current_usage.get(application))
+        current = page_data.current_usage.get(application)
+        now = read_amount(resource, current)
         amount = resource.format(now.value, is_partial=now.is_partial) if now else ""
         title = tr_known(use.title)
         peaks = page_data.peaks.get((application, resource.name))
         points = _choose_points(page_data, resource, use, peaks)
+        if resource is MEMORY and current:
+            points = _end_with(points, current, window)
         # The query for peaks may have failed, but the week's highest value is at least the present one.
         if now and not peaks and all(now.value > point.value for point in points):
             peaks = Peaks(is_partial=True)
         marks = list(_list_marks(resource, running))
         headline = now.value if now else 0
         if drawing := draw_chart(title, points, use.unit, window, marks=marks, peaks=peaks, headline=headline):
-            yield UsageChart(title, amount, "", drawing)
+            yield UsageChart(title, amount, "", drawing, _explain_headline(page_data, resource, current) if now else "")
     if page_data.volume_weeks and application.claims:
         yield from _chart_fullest_volume(page_data, application, window)
 
@@ -68,6 +73,22 @@ def _choose_points(page_data: PageData, resource: Resource, use: Use, peaks: Pea
     if peaks and not points:  # a short job runs between two points
         return (max(peaks.points, key=lambda point: point.value),)
     return points
+
+
+def _end_with(points: tuple[Point, ...], current: CurrentUsage, window: ChartWindow) -> tuple[Point, ...]:
+    """Return points whose present one is the memory of the running pods. A workload's series outlasts its pods."""
+    if points and points[-1].at == window.end and current.source == "Prometheus" and not current.is_partial:
+        return (*points[:-1], Point(window.end, current.memory_bytes))
+    return points
+
+
+def _explain_headline(page_data: PageData, resource: Resource, current: CurrentUsage | None) -> str:
+    """Return what the present amount and the line are, if they're measured differently."""
+    if current and current.source != "Prometheus":
+        return tr("The number is from metrics-server, and the line from Prometheus.")
+    if resource is CPU and page_data.pod_meter:
+        return tr("The number is a 15-minute average. The line has 4-hour averages.")
+    return ""
 
 
 def _chart_fullest_volume(page_data: PageData, application: Application, window: ChartWindow) -> Iterator[UsageChart]:

@@ -20,14 +20,13 @@ from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.usage import qualify
 from kubefolio.rendering.pages.applications.record import TRAITS, find_record
 from kubefolio.rendering.pages.base import PageData
-from kubefolio.rendering.pages.exposure import name_reach
+from kubefolio.rendering.pages.exposure import name_place, name_reach, place_applications
 from kubefolio.rendering.pages.parts import format_size, name_first, name_namespace
 from kubefolio.rendering.pages.search_terms import list_image_names
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import format_number, mark, tr
 
 GIT = {"same": mark("The same"), "other": mark("Differs"), "none": mark("Not in Git"), "unknown": mark("Not known")}
-STATES = {"attention": mark("Needs attention"), "noted": mark("Worth knowing"), "good": mark("Healthy")}
 _MAX_ENVIRONMENTS = 3
 _WITH_SEVERAL = ("namespace", "has", "class")
 
@@ -163,7 +162,7 @@ def _format_cores(value: float, *, is_partial: bool) -> str:
     return qualify(format_number(value, 2), is_partial=is_partial)
 
 
-def list_filters(site: PageOptions, rows: Collection[ApplicationRow]) -> Iterator[Filter]:
+def list_filters(page_data: PageData, rows: Collection[ApplicationRow]) -> Iterator[Filter]:
     """Yield the filters in which the rows differ, and those that other pages link to."""
     titles = {
         "state": tr("Health"),
@@ -181,21 +180,37 @@ def list_filters(site: PageOptions, rows: Collection[ApplicationRow]) -> Iterato
             continue
         if key in _WITH_SEVERAL:
             values = {value for several in values for value in several.split()}
-        if options := _name_zones(rows) if key == "zone" else _name_options(site, key, values):
+        if options := _name_zones(page_data, rows) if key == "zone" else _name_options(page_data.site, key, values):
             yield Filter(key, title, options)
     if nodes := {node for row in rows for node in row.nodes}:
         yield Filter("node", tr("Node"), {node: node for node in sorted(nodes)})
 
 
-def _name_zones(rows: Collection[ApplicationRow]) -> dict[str, str]:
-    """Return the label of each zone that the rows have, in the words of their cells."""
+def name_groups(site: PageOptions) -> dict[str, str]:
+    """Return the untranslated title of each group of rows. None is "Healthy", since healthy ones can be in each."""
+    return {
+        "attention": mark("Needs attention"),
+        "noted": mark("Worth knowing"),
+        "good": mark("All good") if site.is_private else mark("No current failure"),
+    }
+
+
+def _name_zones(page_data: PageData, rows: Collection[ApplicationRow]) -> dict[str, str]:
+    """Return the label of each zone that the rows have, in the words of their cells.
+
+    The map may draw some that aren't known in its innermost area. The label then names that area too.
+    """
     words = {zone: {row.zone for row in rows if row.keys["zone"] == zone} for zone in ZONES}
+    if words["unknown"] and page_data.has_cluster and not isinstance(page_data.all_applications, Missing):
+        innermost = place_applications(page_data.all_applications, has_cluster=True).get("inside")
+        if innermost and any(member.zone == "unknown" for member in innermost.members):
+            words["unknown"].add(name_place(page_data.site, "inside", innermost))
     return {zone: " / ".join(sorted(words[zone])) for zone in ZONES if words[zone]}
 
 
 def _name_options(site: PageOptions, key: str, values: Collection[str]) -> dict[str, str]:
     """Return the label of each value of a filter: our own words in their fixed order, or else sorted names."""
-    words: dict[str, Mapping[str, str]] = {"state": STATES, "has": TRAITS, "git": GIT}
+    words: dict[str, Mapping[str, str]] = {"state": name_groups(site), "has": TRAITS, "git": GIT}
     if key in words:
         return {value: tr(word) for value, word in words[key].items() if value in values}
     if key == "namespace":  # left as an alias, a private one would get the label of an application of that name

@@ -47,6 +47,7 @@ class Disk:
     size: str
     used: str
     promised: str
+    system: str
 
 
 @frozen
@@ -151,6 +152,7 @@ def _list_disks(page_data: PageData) -> Iterator[Disk]:
             size=format_value(disks.capacity_bytes, "bytes"),
             used=format_percent(1 - disks.available_bytes / disks.capacity_bytes, 0),
             promised=format_percent(disks.scheduled_bytes / disks.capacity_bytes, 0),
+            system=disks.system,
         )
 
 

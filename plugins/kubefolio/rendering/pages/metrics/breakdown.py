@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from kubefolio.facts.base import Missing
 from kubefolio.facts.merge import seen
+from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.workloads import Pod
 from kubefolio.model.usage.pods import list_running, list_silent_nodes, split_unowned
 from kubefolio.privacy.aliases import is_hidden
@@ -24,6 +25,7 @@ from kubefolio.rendering.pages.metrics.amounts import (
 )
 from kubefolio.rendering.pages.metrics.rankings import Ranking, read_column
 from kubefolio.rendering.pages.metrics.totals import Total
+from kubefolio.rendering.pages.metrics.volume_data import VolumeData
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.language import tr, trn
@@ -57,6 +59,7 @@ class _Part(NamedTuple):
     title: str
     pods: Sequence[Pod]
     amounts: _Amounts
+    claims: Sequence[VolumeClaim] = ()
 
 
 class Breakdown:
@@ -70,6 +73,7 @@ class Breakdown:
         self._totals = {
             resource: total for resource, total in totals.items() if total and self._can_add_up_to(resource, total)
         }
+        self._data = VolumeData(page_data)
         self._pods, self._hidden_pods = _split_scheduled_pods(page_data)
         self._has_hidden = bool(page_data.hidden or self._hidden_pods)
         # Where the audit is private, a small rest of the requests would tell that applications lack them.
@@ -98,15 +102,29 @@ class Breakdown:
         columns = {resource: read_column(self._page_data, resource) for resource in self._resources}
         listed = []
         others = []
+        idle = []
         for application in self._page_data.application_pages:
             amounts = {resource: column.get(application) for resource, column in columns.items()}
-            part = _Part("", application.pods, amounts)
+            part = _Part("", application.pods, amounts, self._data.list_own([application]))
+            is_used = list_running(part.pods) or any(amount and amount.value for amount in amounts.values())
             if application in ranking.applications:
                 listed.append(part)
-            elif list_running(part.pods) or any(amount and amount.value for amount in amounts.values()):
+            elif is_used or self._page_data.facts.pods.gap(application.namespace):
                 others.append(part)
-        rest = [self._join(trn("{count} other application", "{count} other applications", len(others)), others)]
-        rest += self._list_unowned() if self._has_all_pods else ()
+            elif application not in self._page_data.apart:
+                idle.append(part._replace(amounts=dict.fromkeys(amounts, UsedAmount(0))))
+        without_pods = trn(
+            "{count} application with no running pod", "{count} applications with no running pod", len(idle)
+        )
+        rest = [
+            self._join(trn("{count} other application", "{count} other applications", len(others)), others),
+            self._join(without_pods, idle),
+        ]
+        if self._has_all_pods:
+            rest += (part for part in self._list_unowned() if part.pods)
+        if DISK in ranking.resources:
+            volumes = {tr("Shared volumes"): self._data.shared, tr("Other volumes"): self._data.others}
+            rest += (_Part(title, (), {}, claims) for title, claims in volumes.items() if claims)
         return self._complete(ranking.resources, rows, listed, rest)
 
     def _list_unowned(self) -> Iterator[_Part]:
@@ -146,13 +164,15 @@ class Breakdown:
 
     def _join(self, title: str, parts: Sequence[_Part]) -> _Part:
         amounts = {resource: add_amounts([part.amounts[resource] for part in parts]) for resource in self._resources}
-        return _Part(title if parts else "", [pod for part in parts for pod in part.pods], amounts)
+        pods = [pod for part in parts for pod in part.pods]
+        claims = [claim for part in parts for claim in part.claims]
+        return _Part(title if parts else "", pods, amounts, claims)
 
     def _complete(
         self, resources: list[Resource], rows: list[UsageRow], listed: list[_Part], rest: list[_Part]
     ) -> UsageTable:
         """Return a table with the rows for its rest, for what's outside pods, and for the cluster."""
-        rest = [part for part in rest if part.title and (part.pods or any(_read_values([part], MEMORY)))]
+        rest = [part for part in rest if part.title]
         rest_rows = [self._format(part, resources, {}) for part in rest]
         outside = [self._subtract(resource, [*listed, *rest]) for resource in resources]
         if not self._has_all_pods:
@@ -210,7 +230,10 @@ class Breakdown:
         requests = []
         for resource in resources:
             total = self._totals.get(resource)
-            cells.append(ValueBar(total.bar.text) if total else ValueBar("") if resource is DISK else None)
+            if resource is DISK:
+                cells.append(self._format_data(self._data.all_claims))
+            else:
+                cells.append(ValueBar(total.bar.text) if total else None)
             requests.append(total.bar.requested if total else "")
         return UsageRow(Link(tr("Cluster"), ""), cells, requests if self.shows_requests else [])
 
@@ -218,12 +241,21 @@ class Breakdown:
         """Return the row of a part. Without a scale it has no bars, which would dwarf those of single applications."""
         cells: list[ValueBar | None] = []
         for resource in resources:
-            if amount := part.amounts.get(resource):
+            if resource is DISK:
+                cells.append(self._format_data(part.claims))
+            elif amount := part.amounts.get(resource):
                 length = amount.value / scales[resource] if scales.get(resource) else None
                 cells.append(ValueBar(resource.format(amount.value, is_partial=amount.is_partial), length))
             else:
-                cells.append(ValueBar("") if resource is DISK else None)
-        return UsageRow(Link(part.title, ""), cells, self._format_requests(part.pods, resources))
+                cells.append(None if resource in part.amounts else ValueBar(""))
+        requests = self._format_requests(part.pods, resources)
+        return UsageRow(Link(part.title, ""), cells, requests if part.amounts else [""] * len(requests))
+
+    def _format_data(self, claims: Sequence[VolumeClaim]) -> ValueBar | None:
+        """Return the cell for the data in some volumes, which is empty if there are none."""
+        if amount := self._data.measure(claims):
+            return ValueBar(DISK.format(amount.value, is_partial=amount.is_partial))
+        return None if claims else ValueBar("")
 
     def _format_requests(self, pods: Sequence[Pod], resources: Sequence[Resource]) -> list[str]:
         if not self.shows_requests:

@@ -21,8 +21,9 @@ from kubefolio.rendering.pages.metrics.amounts import (
     ValueBar,
     read_amount,
 )
+from kubefolio.rendering.pages.metrics.volume_data import VolumeData
 from kubefolio.rendering.pages.parts import Link
-from kubefolio.support.arithmetic import exact_sum
+from kubefolio.support.language import tr
 
 MOST_LISTED = {MEMORY: 8, CPU: 3}
 """How many of the largest users of each resource are listed."""
@@ -61,14 +62,15 @@ def rank_applications(page_data: PageData) -> Ranking:
         chosen = [
             largest for resource, count in MOST_LISTED.items() for largest in _find_largest(columns[resource], count)
         ]
-    if usage and (data := _read_data(page_data, chosen)):
-        columns[DISK] = data
-    bars = [_draw(column, resource, chosen) for resource, column in columns.items()]
+    bars = {resource: _draw(column, resource, chosen) for resource, column in columns.items()}
+    if usage and (data := _draw_data(VolumeData(page_data), chosen)):
+        bars[DISK] = data
     rows = {
-        link_application(page_data, application): [column.get(application) for column in bars] for application in chosen
+        link_application(page_data, application): [column.get(application) for column in bars.values()]
+        for application in chosen
     }
     sources = sorted({current.source for current in usage.values()})
-    return Ranking(sources, list(columns), rows, unmeasured, chosen)
+    return Ranking(sources, list(bars), rows, unmeasured, chosen)
 
 
 def read_column(page_data: PageData, resource: Resource) -> _Column:
@@ -83,13 +85,19 @@ def read_column(page_data: PageData, resource: Resource) -> _Column:
     return column
 
 
-def _read_data(page_data: PageData, applications: Sequence[Application]) -> _Column:
+def _draw_data(data: VolumeData, chosen: Sequence[Application]) -> dict[Application, ValueBar]:
+    """Return the bars of the data in volumes; none if no volume of these applications was measured."""
+    if data.measure(claim for application in chosen for claim in application.claims) is None:
+        return {}
     column = {}
-    for application in applications:
-        volumes = list_measured_volumes(page_data, application)
-        if measured := [volume.own_bytes for volume in volumes if volume.own_bytes is not None]:
-            column[application] = UsedAmount(exact_sum(measured), len(measured) < len(application.claims))
-    return column
+    without_own = {}
+    for application in chosen:
+        claims = data.list_own([application])
+        if not claims:
+            without_own[application] = ValueBar(tr("Shared") if application.claims else "")
+        elif amount := data.measure(claims):
+            column[application] = amount
+    return without_own | _draw(column, DISK, chosen)
 
 
 def list_measured_volumes(page_data: PageData, application: Application) -> list[Stored]:
@@ -109,7 +117,7 @@ def _draw(column: _Column, resource: Resource, chosen: Sequence[Application]) ->
     """Return the bars of a column, all to one scale."""
     amounts = {application: column[application] for application in chosen if application in column}
     scale = max((amount.value for amount in amounts.values()), default=0) or 1
-    bars = {application: ValueBar("") for application in chosen if resource is DISK and not application.claims}
+    bars = {}
     for application, amount in amounts.items():
         bars[application] = ValueBar(resource.format(amount.value, is_partial=amount.is_partial), amount.value / scale)
     return bars

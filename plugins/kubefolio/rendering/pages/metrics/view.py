@@ -12,7 +12,16 @@ from kubefolio.measures.base import format_value
 from kubefolio.rendering.components.diagnosis import hide_reason
 from kubefolio.rendering.components.links import APPLICATIONS, METRICS, RELIABILITY, relative
 from kubefolio.rendering.pages.base import Page, PageData
-from kubefolio.rendering.pages.metrics.amounts import CPU, LEAST_SHARE, MEMORY, Resource, Source, format_share
+from kubefolio.rendering.pages.metrics.amounts import (
+    CPU,
+    DISK,
+    FULLEST_DISK,
+    LEAST_SHARE,
+    MEMORY,
+    Resource,
+    Source,
+    format_share,
+)
 from kubefolio.rendering.pages.metrics.breakdown import Breakdown
 from kubefolio.rendering.pages.metrics.fit import FitRow, explain_unjudged, list_misfits
 from kubefolio.rendering.pages.metrics.history import LongView, draw_long_view
@@ -52,6 +61,8 @@ class _MetricsView:
     node_source: Source
     node_resources: list[Resource]
     nodes: list[NodeRow]
+    has_storage_disks: bool
+    """Whether Architecture says how full the nodes' disks are too, from a storage system."""
     node_history: NodeHistory | None
     volumes: list[VolumeRow]
     compared_volumes: int
@@ -97,6 +108,7 @@ def build_pages(page_data: PageData) -> tuple[Page, ...]:
         node_source=load.source,
         node_resources=list(load.shares),
         nodes=load.list_rows() if any(load.shares.values()) else [],
+        has_storage_disks=bool(page_data.storage.disks and (load.shares.get(DISK) or load.shares.get(FULLEST_DISK))),
         node_history=build_node_history(page_data),
         volumes=volumes,
         compared_volumes=compared_volumes,
