@@ -9,7 +9,8 @@ Terms:
 - *Own* and *written* pages are the owner's, and *made* ones are generated. *Stories* are projects, incidents and posts.
 - A *note* is a page of the owner's that stands at the top of a generated page.
 - *Left out* files are those that the engine doesn't get, such as private pages in a public build.
-- An *attachment* is a file that only stays in the public site if a public page uses it.
+- An *attachment* is a file that only stays in the public site if a public page uses it. So does an
+  *unfinished* one: a draft's picture, or a *leftover* copy such as `cv.md~`.
 
 Rules:
 

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from kubefolio.authoring.menus import prune_menu
-from kubefolio.authoring.page_files import list_docs
+from kubefolio.authoring.page_files import PAGE_SUFFIXES, list_docs
 from kubefolio.authoring.unpublished.draft_links import unlink_drafts
 from kubefolio.authoring.written import list_private, list_unpublished
 from kubefolio.config.mkdocs_yml import PLUGIN, list_plugins
@@ -28,7 +28,7 @@ from kubefolio.privacy.known import KnownValue
 from kubefolio.privacy.shipped import list_starter_lines, read_starter
 from kubefolio.privacy.tracing import OwnFiles
 from kubefolio.rendering.portfolio.profile import parse_profile
-from kubefolio.support.page_text import FRONT_MATTER, blank_code, blank_todos
+from kubefolio.support.page_text import FRONT_MATTER, blank_code, blank_todos, replace_html_comments
 from kubefolio.support.text import to_text
 
 _PROSE = (".md", ".markdown", ".txt", ".csv", ".yml", ".yaml")
@@ -118,12 +118,14 @@ def _unpack(file: Path) -> str:
 def _keep_own_words(file: str, text: str, private: Collection[str]) -> tuple[str, str]:
     """Return the words that the owner wrote for readers in a file's path and in its text.
 
-    What `kubefolio init` wrote goes, as do `TODO:` notes, links to `private` files, the keys of front matter, and
-    instructions such as macros. Lines keep their numbers. The path is empty if it's from `init` or outside docs/.
+    What `kubefolio init` wrote goes, as do `TODO:` notes, comments, links to `private` files, the keys of front matter,
+    and instructions such as macros. Lines keep their numbers. The path is empty if it's from `init` or outside docs/.
     """
     path = file.removeprefix("docs/")
     if file.endswith(_PROSE):
         text = unlink_drafts(blank_todos(text), path, private)
+    if file.endswith(PAGE_SUFFIXES):
+        text = replace_html_comments(text, lambda comment: "\n" * comment.count("\n"))
     front = FRONT_MATTER.match(text)
     front_end = front.end() if front else 0
     without_code = text[:front_end] + blank_code(text[front_end:]) if file.endswith(".md") else text

@@ -9,6 +9,11 @@ from babel import localedata
 PAGE_SUFFIXES = (".md", ".markdown", ".mdown", ".mkdn", ".mkd")
 PAGE_OR_COPY = re.compile(rf"(.*\.(?:{'|'.join(suffix[1:] for suffix in PAGE_SUFFIXES)}|bak))\b[^/]*", re.IGNORECASE)
 """Also `a.md~`, `a.md.orig` and `a.MD`, which engines publish as they are."""
+_LEFTOVER = re.compile(
+    rf".*\.(?:{'|'.join(suffix[1:] for suffix in PAGE_SUFFIXES)})(?![a-z0-9]).*|.*(?:[~#]|\.(?:bak|orig|rej|sw[op]))",
+    re.IGNORECASE,
+)
+_EXPORTS = (".html", ".pdf", ".png", ".jpg", ".svg")
 _LANGUAGE = re.compile(r"[a-z]{2}([-_][A-Za-z]{2,4})?")
 
 
@@ -23,6 +28,12 @@ def is_hidden(path: str) -> bool:
     return "/." in f"/{path}"
 
 
+def is_leftover(path: str) -> bool:
+    """Return whether a file is a copy that an editor or a merge left, such as `cv.md~`, but not `cv.md.pdf`."""
+    name = path.rpartition("/")[2]
+    return bool(_LEFTOVER.fullmatch(name)) and not name.endswith((*PAGE_SUFFIXES, *_EXPORTS))
+
+
 def read_leniently(path: Path) -> str:
     """Return the text of a file; empty if it can't be read. For a public file, a later step reports that."""
     try:
@@ -35,6 +46,12 @@ def find_language(page: str, original: str) -> str:
     """Return the language of a page that's named like `about.es.md`; for any other, that of the original site."""
     code = Path(page).with_suffix("").suffix.removeprefix(".")
     return code if _LANGUAGE.fullmatch(code) and localedata.exists(code[:2]) else original
+
+
+def without_language(path: str) -> str:
+    """Return a path without its first folder if that's a language code: `a.png` for `es/a.png`."""
+    folder, _, rest = path.partition("/")
+    return rest if find_language(f"page.{folder}.md", "") else path
 
 
 def name_original(path: str) -> str:

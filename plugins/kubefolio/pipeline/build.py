@@ -17,6 +17,7 @@ from kubefolio.authoring.published_url import find_published_url
 from kubefolio.authoring.reference_blocks import ReferenceBlocks
 from kubefolio.authoring.site import MeasuredSite, Setup
 from kubefolio.authoring.stories import FindFile, OwnPages, SiteFile
+from kubefolio.authoring.unpublished.built_comments import remove_comments
 from kubefolio.authoring.unpublished.left_out import LeftOut, choose_files, find_memory, leave_out_todos, show_todos
 from kubefolio.authoring.unpublished.public_files import PublicFiles
 from kubefolio.authoring.unpublished.stale_pages import judge_private_pages
@@ -188,10 +189,11 @@ class Build:
     def check_site(self, site: Path, expected: Sequence[str]) -> None:
         """Scan the built site in the folder `site` for private data, and check that it has the `expected` files.
 
-        Call it after the engine and all its plugins have finished. It first removes private pages' attachments.
+        Call it after the engine and all its plugins have finished. It first removes comments and unused attachments.
         """
         if self.new_site:
             self.new_site.gather(site, is_pushed=self.policy.is_gh_deploy)
+        remove_comments(site, self.left_out.docs)
         self.report(self.left_out.remove_attachments(site))
         self.leaks = scan.check_built(self.measured, self.claims, self.policy, site, expected, self.report)
         if self.policy.shared_host:

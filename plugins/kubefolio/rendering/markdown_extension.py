@@ -29,6 +29,7 @@ from kubefolio.facts.past.history import History
 from kubefolio.measures import Measurement
 from kubefolio.measures.named_kinds import describe_unsaved_count
 from kubefolio.measures.part_and_total import explain_unknown_in_page
+from kubefolio.rendering.comments import empty_long_comments
 from kubefolio.rendering.components.diagnosis import hide_diagnosis, word_for_visitors
 from kubefolio.rendering.components.encode import encode
 from kubefolio.rendering.components.labels import Labels
@@ -218,6 +219,13 @@ class _Relink(Preprocessor):
         return self._prose.relink("\n".join(lines), path, page).split("\n")
 
 
+class _HideComments(Preprocessor):
+    """Keeps Markdown from showing a comment as text, also one that a macro or a snippet has added."""
+
+    def run(self, lines: list[str]) -> list[str]:
+        return empty_long_comments("\n".join(lines)).split("\n")
+
+
 class _Links(Postprocessor):
     """Replaces links in whole pages only: the table of contents also runs each heading through postprocessors."""
 
@@ -337,6 +345,7 @@ class KubefolioExtension(Extension):
                 prose.errors,
                 lambda problem: prose.locate_mistake(find_page(md)[1], problem),
             )
+            md.preprocessors.register(_HideComments(md), "kubefolio-comments", 31.5)
             md.preprocessors.register(_Relink(md, prose), "kubefolio-relink", 31)  # right after snippets
             md.treeprocessors.register(blocks, "kubefolio-blocks", 30)  # before quotes and emphasis are replaced
             md.treeprocessors.register(ExcerptLinks(md), "kubefolio-excerpt", 7)  # before links are resolved

@@ -64,6 +64,7 @@ _JINJA_COMMENT = r"\{#(?s:(?!\{#).)*?#\}"
 _BLOCK_TAG = "article|aside|blockquote|center|details|div|dl|figure|footer|h[1-6]|header|nav|ol|p|section|table|ul"
 
 _FENCE = re.compile(FENCE, re.MULTILINE)
+_COMMENTS = re.compile(_COMMENT)
 _SPANS = re.compile(_SPAN, re.DOTALL)
 _HTML = re.compile(
     rf"{_SPAN}|(?:^ {{0,3}}(?=<)|(?=<!--(?:.|\n(?![ \t>]*\n))*?-->))(?P<whole>{_COMMENT}|{_CODE_TAG})"
@@ -170,6 +171,36 @@ def blank_comments(page: str) -> str:
     """Blank the HTML and Jinja comments of a page."""
     prose = blank_code(page, keeps_comments=True)
     return _blank(page, _find_parts(_IN_PROSE, prose))
+
+
+def replace_html_comments(page: str, replace: Callable[[str], str]) -> str:
+    """Return a page in which each HTML comment outside of code and front matter is what `replace` makes of it."""
+    if "<!--" not in page:
+        return page
+    pieces = []
+    done = 0
+    for _, start, end in _find_html_comments(page):
+        pieces += [page[done:start], replace(page[start:end])]
+        done = end
+    return "".join((*pieces, page[done:]))
+
+
+def _find_html_comments(page: str) -> Iterator[_Part]:
+    # Markdown takes fences out first, so the arrow of a diagram ends no comment. One in an indented line does.
+    with_ends = _FENCE.sub(lambda fence: _cover(fence, "fenced", " "), page)
+    front = FRONT_MATTER.match(page.replace("\r", " "))
+    done = front.end() if front else 0
+    for opening in re.finditer(r"(?m)(?P<margin>^ {0,3})?(?<!\\)(?P<sign><!--)", blank_code(page, keeps_comments=True)):
+        start = opening.start("sign")
+        if start < done:
+            continue
+        comment = _COMMENTS.match(with_ends, start)
+        if not comment:
+            continue
+        is_never_closed = opening["margin"] is None and "<!--" in comment[0][1:]  # the end is that of the next one
+        if not is_never_closed:
+            done = comment.end()
+            yield _Part("comment", start, done)
 
 
 def list_macros(page: str) -> list[str]:

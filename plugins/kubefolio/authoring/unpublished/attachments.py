@@ -1,4 +1,4 @@
-"""Ask a built site which attachments of private pages it needs, and remove the others."""
+"""Ask a built site which attachments of unpublished pages it needs, and remove the others."""
 
 import html
 import posixpath
@@ -11,7 +11,7 @@ from html.parser import HTMLParser
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from kubefolio.authoring.page_files import find_language, list_docs, read_leniently
+from kubefolio.authoring.page_files import find_language, list_docs, read_leniently, without_language
 
 _MARKUP = (".html", ".htm", ".xhtml", ".svg", ".xml")
 _CODE = (".css", ".js", ".mjs", ".webmanifest")
@@ -65,7 +65,7 @@ class _BuiltSite:
         pages = (Path(_normalise(path)) for path in self._others if path.endswith(".html"))
         self._page_folders = {folder.as_posix() for page in pages for folder in page.parents}
         """The folders with a page in or below them, from which a script's relative address may start."""
-        self._endings = {re.split(r"(?a)[^\w.-]", path.removesuffix("/index.html"))[-1] for path in self._sources}
+        self._endings = {_find_ending(path) for path in self._sources}
         """What every address of a copy has, however it's encoded. Most files have none of these."""
 
     def list_unused(self) -> set[str]:
@@ -82,7 +82,7 @@ class _BuiltSite:
     def _follow(self, path: str) -> Iterator[str]:
         """Yield the built files that one refers to. One that can't refer to any attachment isn't parsed."""
         name = path.lower()
-        is_own = _without_language(path) in self._own or path in self._own
+        is_own = without_language(path) in self._own or path in self._own
         if not (name.endswith((*_MARKUP, *_CODE)) or (is_own and name.endswith(_DATA))):
             return
         text = read_leniently(self._built / path)
@@ -158,6 +158,12 @@ class _AttributeReader(HTMLParser):
             self.values += map("".join, _ADDRESS_IN_TEXT.findall(data))
 
 
+def _find_ending(path: str) -> str:
+    """Return the last of a path's runs of characters that no address encodes: `cv.md` for `#cv.md#`."""
+    runs: list[str] = re.findall(r"(?a)[\w.~-]+", path.removesuffix("/index.html"))
+    return runs[-1] if runs else ""
+
+
 def _read_addresses(name: str, text: str) -> tuple[list[str], list[str]]:
     """Return the addresses in a file, and the strings in its scripts and styles, which may be addresses."""
     if name.endswith((".yaml", ".yml")):
@@ -181,7 +187,7 @@ def _trace(built: Collection[str], own: set[str]) -> dict[str, str]:
     Each language may have a copy. A plugin may also move a file, as the blog does. So a file that the site lacks at its
     own path is matched with the built files of the same name whose folders differ least.
     """
-    sources = {path: source for path in built for source in (_without_language(path), path) if source in own}
+    sources = {path: source for path in built for source in (without_language(path), path) if source in own}
     moved = defaultdict[str, list[str]](list)
     for source in own.difference(built):
         moved[_name(source)].append(source)
@@ -195,14 +201,8 @@ def _trace(built: Collection[str], own: set[str]) -> dict[str, str]:
 
 def _measure_distance(*paths: str) -> int:
     """Return how many folders only one of two paths has."""
-    first, second = (set(_without_language(path).split("/")[:-1]) for path in paths)
+    first, second = (set(without_language(path).split("/")[:-1]) for path in paths)
     return len(first ^ second)
-
-
-def _without_language(path: str) -> str:
-    """Return a path without its first folder if that's a language code: `a.png` for `es/a.png`."""
-    folder, _, rest = path.partition("/")
-    return rest if find_language(f"page.{folder}.md", "") else path
 
 
 def _name(path: str) -> str:

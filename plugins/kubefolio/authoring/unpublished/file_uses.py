@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import unquote
 
 from kubefolio.authoring.links import resolve_link, rewrite_links
-from kubefolio.authoring.page_files import PAGE_SUFFIXES, read_leniently
+from kubefolio.authoring.page_files import PAGE_OR_COPY, PAGE_SUFFIXES, read_leniently
 from kubefolio.config.mkdocs_yml import list_plugins
 from kubefolio.support.page_text import blank_code_spans, blank_comments, blank_todos
 
@@ -135,6 +135,19 @@ class FileUses:
             mentioned |= new
             waiting += new
         return mentioned
+
+    def list_shown_by(self, sources: Iterable[str], among: Collection[str]) -> set[str]:
+        """Return the files among some that unfinished pages show or link to, also in a comment or a `TODO:` note.
+
+        A name in a sentence doesn't count: an excluded README may describe a file that's wanted at its address.
+        """
+        shown = set[str]()
+        for page in filter(PAGE_OR_COPY.fullmatch, sources):
+            text = read_leniently(self._docs / page).replace("<!--", "")
+            if any(self.find_names(text)):
+                shown.update(self.find_meant(self._drop_prose(text), page))
+        shown.intersection_update(among)
+        return shown | self.list_mentioned(shown, among, counts_prose=False)  # such as the font of a stylesheet
 
     def _drop_prose(self, page: str) -> str:
         """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""

@@ -32,6 +32,7 @@ from kubefolio.support.problems import Problem, ReportProblems, Severity
 from kubefolio.support.terminal import is_owners_terminal, plain
 
 _LAST_BUILD = "docs.json"
+_TO_PUBLISH = f"To publish a file, link to it from a public page, or add !/ITS/PATH to '{OPTION}'"
 _TO_CHOOSE = "In each one's front matter, write 'private: true' to keep it out, or 'private: false' to publish it"
 
 
@@ -55,6 +56,8 @@ class LeftOut:
     """The attachments that the engine gets, but that only stay if the built site refers to them."""
     held_back: frozenset[str] = frozenset()
     """The attachments that the engine doesn't get, since only private pages have named them."""
+    unfinished: frozenset[str] = frozenset()
+    """Leftover copies such as `cv.md~`, and the files of drafts and excluded pages. They stay as attachments do."""
 
     @property
     def unmentioned(self) -> frozenset[str]:
@@ -80,17 +83,16 @@ class LeftOut:
 
         The one line of advice also covers the attachments that were held back, and so never got into that folder.
         """
-        deleted = []
-        if self.attachments:  # otherwise, spare the search of the whole site
-            deleted = remove_unused(built, self.docs, self.attachments, self.site_url)
+        deleted = set[str]()
+        if doubtful := self.attachments | self.unfinished:  # otherwise, spare the search of the whole site
+            deleted.update(remove_unused(built, self.docs, doubtful, self.site_url))
         never_built = _drop_dotfiles(self.held_back)
-        missing = sorted({*deleted, *never_built})
-        if missing:
-            text = (
-                f"left out what was private, and what private pages mention or lie beside: {_name_files(missing)}. "
-                f"To publish a file, link to it from a public page, or add !/ITS/PATH to '{OPTION}'"
-            )
-            yield _advise(text)
+        if missing := sorted({*(deleted & self.attachments), *never_built}):
+            text = f"left out what was private, and what private pages mention or lie beside: {_name_files(missing)}"
+            yield _advise(f"{text}. {_TO_PUBLISH}")
+        if unfinished := sorted(deleted - self.attachments):
+            text = f"left out leftover copies, and what only drafts and excluded pages use: {_name_files(unfinished)}"
+            yield Problem(Severity.NOTE, f"{text}. {_TO_PUBLISH}")
 
 
 def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, report: ReportProblems) -> LeftOut:
@@ -141,6 +143,8 @@ def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, repor
     left_out = LeftOut(drafts_and_excluded, private=frozenset(files.paths), docs=files.docs, site_url=site_url)
     if main.site.is_private:
         return left_out
+    if reaches_others or not shows_drafts:
+        left_out = replace(left_out, unfinished=frozenset(files.list_unfinished()))
     # Zensical's preview never has a finished site from which unused attachments could be deleted.
     can_delete_later = not (policy.is_serving and main.project.settings.engine == "zensical")
     held_back = _select_held_back(past, files, can_delete_later=can_delete_later)

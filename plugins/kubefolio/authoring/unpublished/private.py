@@ -15,6 +15,7 @@ from kubefolio.authoring.page_files import (
     PAGE_OR_COPY,
     PAGE_SUFFIXES,
     is_hidden,
+    is_leftover,
     list_docs,
     name_original,
     read_leniently,
@@ -223,6 +224,17 @@ class PrivateFiles:
         named = self._add_translations(uses.list_mentioned({*sources, *included}, assets), assets) | fragments
         self.beside = list_beside(sources, assets) - named
         self.hold_back(named | self.beside)
+
+    def list_unfinished(self) -> set[str]:
+        """Return the leftover copies, and the files other than pages that those, drafts and excluded pages use."""
+        assets = {path for path in self.all - self.patterns.excepted if not path.endswith(PAGE_SUFFIXES)}
+        assets = set(filterfalse(_FOUND_BY_NAME.fullmatch, filterfalse(is_hidden, assets)))
+        leftovers = set(filter(is_leftover, assets))
+        pages = {*self._unpublished, *leftovers}
+        if not (pages and assets):
+            return leftovers
+        used = self._uses.list_shown_by({*pages, *self._uses.list_included(pages)}, assets)
+        return leftovers | self._add_translations(used, assets)
 
     def hold_back(self, paths: Iterable[str]) -> None:
         """Keep some files out of the public site, unless it includes them or refers to them.

@@ -28,7 +28,8 @@ class PublicFiles:
         given = [path for path in list_docs(left_out.docs) if path not in left_out.unpublished and not is_hidden(path)]
         self._pages = [path for path in given if path.endswith(PAGE_SUFFIXES)]
         others = (path for path in given if posixpath.basename(path) in names)
-        kept = (path for path in others if path not in left_out.attachments or (built / path).exists())
+        doubtful = left_out.attachments | left_out.unfinished
+        kept = (path for path in others if path not in doubtful or (built / path).exists())
         self._paths = {plain(path) for path in (*self._pages, *kept)}
         """The paths in docs/ of all the owner's files that this site publishes."""
 

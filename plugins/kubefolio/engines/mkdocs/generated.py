@@ -26,6 +26,7 @@ from kubefolio.engines.mkdocs.theme import language_of
 from kubefolio.pipeline.build import Build
 from kubefolio.pipeline.inputs import stamp
 from kubefolio.pipeline.placement import refuse_replacing
+from kubefolio.rendering.comments import remove_from_html
 from kubefolio.rendering.components.encode import decode_punctuation, encode, replace_invisible
 from kubefolio.rendering.components.links import is_listed_elsewhere
 from kubefolio.rendering.markdown_extension import folder_of
@@ -109,7 +110,7 @@ class GeneratedPage(Page):
         """Yield a search entry for each section, in the format of Material's index."""
         if self._is_whole:
             keywords = " · ".join(map(encode, self.made.keywords))  # two neighbours could spell a private name
-            text = _find_words(" ".join((str(self.meta["description"]), self._note_html, keywords)))
+            text = _find_words(" ".join((str(self.meta["description"]), remove_from_html(self._note_html), keywords)))
             yield {"location": self.url, "title": _find_words(str(self.meta["title"])), "text": text}
             for entry in self.made.entries:
                 yield {

@@ -4,8 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
+from markdown import Markdown
+from markdown.postprocessors import Postprocessor
+
 from kubefolio.engines.zensical.notes import NotesExtension
 from kubefolio.pipeline.build import Build
+from kubefolio.rendering.comments import remove_from_html
 from kubefolio.rendering.macros.variables import list_filters
 from kubefolio.rendering.markdown_extension import KubefolioExtension, folder_of
 
@@ -28,4 +32,17 @@ def define_env(env: Any) -> None:  # noqa: ANN401  # Zensical's, once for each p
 
 def makeExtension() -> KubefolioExtension:  # noqa: N802  # Markdown's name
     """Return the Markdown extension for claims and measures."""
-    return NotesExtension(_build.prose)
+    return _Extension(_build.prose)
+
+
+class _Extension(NotesExtension):
+    def extendMarkdown(self, md: Markdown) -> None:  # noqa: N802  # Markdown's name
+        super().extendMarkdown(md)
+        md.postprocessors.register(_RemoveComments(md), "kubefolio-comments", -30)
+
+
+class _RemoveComments(Postprocessor):
+    """Keeps the comments out of a feed with whole pages. No hook gets a page after this."""
+
+    def run(self, text: str) -> str:
+        return remove_from_html(text, _build.project.config)

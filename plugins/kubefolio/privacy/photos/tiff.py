@@ -31,7 +31,7 @@ _TURNED = range(2, 9)
 """The orientations other than upright."""
 
 
-class Field(NamedTuple):
+class _Field(NamedTuple):
     """An entry of a directory."""
 
     type: int
@@ -44,7 +44,7 @@ class Field(NamedTuple):
 class Directory(NamedTuple):
     """The fields of a page, or of a part of the Exif data."""
 
-    fields: dict[int, Field]
+    fields: dict[int, _Field]
     """By tag."""
     place: slice
     next_offset: int
@@ -81,7 +81,7 @@ class Reader:
             length = number * _VALUE_BYTES.get(kind, 1)
             if length <= self._offset.size:
                 offset = entry.stop - self._offset.size
-            fields[tag] = Field(kind, number, slice(offset, offset + length), entry)
+            fields[tag] = _Field(kind, number, slice(offset, offset + length), entry)
         return Directory(fields, slice(start, entries_end + self._offset.size), next_offset)
 
     def read_numbers(self, directory: Directory, tag: int) -> tuple[int, ...]:
@@ -92,7 +92,7 @@ class Reader:
         layout = f"{self._order}{field.number_of_values}{_NUMBERS[field.type]}"
         return struct.unpack_from(layout, self._data, field.values.start)
 
-    def pack_directory(self, fields: list[Field], next_offset: int) -> bytes:
+    def pack_directory(self, fields: list[_Field], next_offset: int) -> bytes:
         """Return a directory with these fields, whose values stay where they are."""
         entries = b"".join(self._data[field.entry] for field in fields)
         return self._count.pack(len(fields)) + entries + self._offset.pack(next_offset)
@@ -130,9 +130,9 @@ def list_edits(data: FileBytes) -> Iterator[Edit]:
         outside = (field.values for field in fields if not field.entry.start < field.values.start < field.entry.stop)
         needed += (place, *its_pixels, *outside)
     done = 0
-    for part in sorted(needed):
-        yield zero(data, done, part.start)
-        done = max(done, part.stop)
+    for start, end in sorted((part.start, part.stop) for part in needed):
+        yield zero(data, done, start)
+        done = max(done, end)
     yield Edit(done, len(data))
 
 
