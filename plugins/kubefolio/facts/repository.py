@@ -201,7 +201,7 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     has_only_jobs: Public[bool] = False
     """True if all its manifests were read, and none but those of jobs can start a program."""
     runs_nothing: Public[bool] = False
-    """True if all its manifests were read, and none can start a pod."""
+    """True if none of its manifests can start a pod, and all that wasn't read is CRDs."""
     object_names: Name[tuple[Untrusted, ...]] = ()
     """Of its objects and releases that its parent applies; they tell which ones in the cluster are its own."""
     connections: Public[tuple[Connection, ...] | Missing] = NOT_RECORDED

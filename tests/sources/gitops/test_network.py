@@ -235,14 +235,18 @@ BALANCER = {"type": "LoadBalancer", "loadBalancerIP": "10.0.0.9"}
     ],
 )
 def test_values_ask_for_a_load_balancer_unless_their_section_is_off(values):
-    (service,) = read_network([], [values], SHOP).services
+    (service,) = read_network([], unrendered(values), SHOP).services
     assert (service.type, service.external_addresses) == ("LoadBalancer", ("10.0.0.9",))
-    assert not read_network([], [{"part": values | {"enabled": False}}], SHOP).services
+    assert not read_network([], unrendered({"part": values | {"enabled": False}}), SHOP).services
+
+
+def unrendered(values):
+    return [UnrenderedChart("shop", values=values, release="shop")]
 
 
 def test_an_added_service_of_a_database_has_its_own_name():
     added = {"serviceTemplate": {"metadata": {"name": "db-lan"}, "spec": BALANCER}}
-    (service,) = read_network([], [{"managed": {"services": {"additional": [added]}}}], SHOP).services
+    (service,) = read_network([], unrendered({"managed": {"services": {"additional": [added]}}}), SHOP).services
     assert (service.name, service.external_addresses) == ("db-lan", ("10.0.0.9",))
 
 

@@ -7,7 +7,7 @@ import pytest
 from kubefolio.collect.reading.live import read_sources
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.measures import CATALOGUE
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import list_with_apart
 from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.support.problems import ignore
 from tests.sources.gitops.conftest import GitFolder, write
@@ -56,7 +56,7 @@ def read_web(url):
 def read_application(url, name):
     sources = SourcesSettings(gitops=GitopsSettings(url=str(url)))
     facts = read_sources(sources, CATALOGUE, datetime.now(UTC), ignore, ignore)
-    [found] = [listed for listed in applications(facts) if listed.name == name]
+    [found] = [listed for listed in list_with_apart(facts) if listed.name == name]
     return found
 
 

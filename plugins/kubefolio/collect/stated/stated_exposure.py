@@ -13,6 +13,8 @@ import msgspec
 from kubefolio.collect.options import Statements
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.facts.factset import FactSet
+from kubefolio.facts.merge import seen
+from kubefolio.facts.network import DeclaredNetwork
 from kubefolio.model.reach.ways_in import list_entries
 from kubefolio.model.zones import state_exposure
 from kubefolio.privacy.aliases import (
@@ -27,7 +29,7 @@ from kubefolio.privacy.aliases import (
     table_path,
     write_table,
 )
-from kubefolio.privacy.entry_aliases import PART, find_names, list_aliases, reveal, take_letters
+from kubefolio.privacy.entry_aliases import PART, change_entries, find_names, list_aliases, reveal, take_letters
 from kubefolio.privacy.hosts import list_domains
 from kubefolio.privacy.names import key_of
 from kubefolio.support.errors import SettingsError
@@ -53,6 +55,32 @@ def resolve_exposure(
     Raises:
         SettingsError: the key is missing or another one, so that an exposed host could look private.
     """
+    stated = _reveal_aliases(facts, settings, earlier, key)
+    moved = _list_moved_entries(facts) if stated else {}
+    return change_entries(stated, lambda entry: moved.get(entry, entry)) if stated and moved else stated
+
+
+def _list_moved_entries(facts: FactSet) -> dict[str, str]:
+    """Return the entries for what charts install outside their application's destination, by their former spelling.
+
+    `init` used to save them with the destination's namespace. Without a match, a public Service would look private.
+    """
+    moved = {}
+    present = {f"service/{service.namespace}/{service.name}" for service in seen(facts.services)}
+    for application in seen(facts.declared_applications):
+        network = application.network or DeclaredNetwork()
+        for kind, objects in (("service", network.services), ("workload", network.on_nodes)):
+            for each in objects:
+                entry = f"{kind}/{each.namespace}/{each.name}"
+                present.add(entry)
+                if any((hop.namespace, hop.name) == (each.namespace, each.name) for hop in network.guessed):
+                    moved[f"{kind}/{application.namespace}/{each.name}"] = entry
+    return {former: entry for former, entry in moved.items() if former not in present}
+
+
+def _reveal_aliases(
+    facts: FactSet, settings: Statements, earlier: Sequence[FactSet], key: bytes | None
+) -> StatedExposure | None:
     stated = settings.exposure
     aliases = list_aliases(stated)
     if stated is None or not aliases or facts.edition == "public" or facts.example:

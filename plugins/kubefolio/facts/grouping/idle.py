@@ -5,6 +5,7 @@ import re
 import msgspec
 
 from kubefolio.facts.editions import Name, Public
+from kubefolio.facts.software import find_known
 
 _WITH_PODS = frozenset({"Pod", "ReplicationController"})
 _BUILT_IN_GROUPS = frozenset({"", "autoscaling", "policy"})
@@ -18,6 +19,16 @@ _KINDS_OF_SETTINGS = re.compile(
     r"|AlertmanagerConfig|ScrapeConfig|^(?:VM)?Probe)$"
 )
 """Endings of kinds. Operators run pods for NVIDIA's ClusterPolicy, and for Kepler's PowerMonitor."""
+_NAMED_AFTER_CRDS = re.compile(r"(?:^|[-_./])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?$")
+"""Only the end counts: `crd-schema-publisher` is a program."""
+
+
+def is_package_of_definitions(name: str, repository: str = "") -> bool:
+    """Return whether a chart or a project is known to have only CRDs, and settings that go with them."""
+    if name == "base":
+        return "istio" in repository
+    software = find_known(name)
+    return bool(_NAMED_AFTER_CRDS.search(name) or (software and software.what.startswith("Definitions ")))
 
 
 def is_setting(group: str, kind: str) -> bool:

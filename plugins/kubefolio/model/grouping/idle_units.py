@@ -1,7 +1,7 @@
 """Find the units that run nothing, and the application that each of them serves.
 
 A unit runs nothing if all its objects are known, and none of them can start a pod. So an unread chart, a remote base,
-a plugin's output and an operator's resource all count as running.
+a plugin's output and an operator's resource all count as running, unless the chart or base is known to have only CRDs.
 
 Such a unit serves an application if that's the only one which uses its objects:
 
@@ -10,7 +10,7 @@ Such a unit serves an application if that's the only one which uses its objects:
 - Objects without a known user, such as policies, only go along in a namespace that the application has to itself.
   A route or a Service never does, since it may lead out of the cluster.
 
-Names and folders are no evidence.
+Names and folders are no evidence of use.
 """
 
 from collections import defaultdict
@@ -21,7 +21,7 @@ from msgspec.structs import astuple
 
 from kubefolio.facts.delivery import GitopsApplication
 from kubefolio.facts.factset import FactSet
-from kubefolio.facts.grouping.idle import UnitName, is_setting
+from kubefolio.facts.grouping.idle import UnitName, is_package_of_definitions, is_setting
 from kubefolio.facts.kinship import has_hidden_alias
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
 from kubefolio.facts.network import Route
@@ -92,10 +92,14 @@ def _runs_nothing(draft: Draft) -> bool:
 
 def _lists_all_objects(unit: GitopsApplication) -> bool:
     """Return whether a controller's list of objects can stand in for Git. It may lack the hooks of a chart."""
-    if unit.images or any(source.chart for source in unit.sources):
+    if unit.images:
+        return False
+    charts = [source for source in unit.sources if source.chart]
+    has_only_crds = {child.kind for child in unit.objects} == {"CustomResourceDefinition"}
+    if not (has_only_crds or all(is_package_of_definitions(source.chart, source.repository) for source in charts)):
         return False
     if unit.kind != "Application":
-        return bool(unit.objects)
+        return bool(unit.objects or charts)
     # If Argo CD can't render the source, its status is Unknown, and it only lists what's left in the cluster.
     if unit.objects:
         return unit.sync in ("Synced", "OutOfSync")

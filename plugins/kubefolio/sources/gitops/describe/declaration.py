@@ -1,6 +1,7 @@
 """Describe the application that an Application, a Kustomization or a HelmRelease deploys, from its manifests."""
 
 from collections import Counter
+from collections.abc import Sequence
 
 import msgspec
 
@@ -10,7 +11,7 @@ from kubefolio.facts.grouping.idle import is_setting
 from kubefolio.facts.grouping.members import WORKLOADS
 from kubefolio.facts.links import find_links
 from kubefolio.facts.network import Route
-from kubefolio.facts.repository import DeclaredApplication, DeclaredApplicationSet, DeclaredSource
+from kubefolio.facts.repository import OTHER_REPOSITORY, DeclaredApplication, DeclaredApplicationSet, DeclaredSource
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
@@ -54,7 +55,11 @@ from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, DeliveryNode, D
 from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
 from kubefolio.sources.gitops.render.operated import expand_database_charts, name_written_image
-from kubefolio.sources.gitops.render.remote_bases import list_remote_software, with_remote_sources
+from kubefolio.sources.gitops.render.remote_bases import (
+    lacks_only_definitions,
+    list_remote_software,
+    with_remote_sources,
+)
 from kubefolio.support.go_yaml import Plain
 
 WAVE = "argocd.argoproj.io/sync-wave"
@@ -111,7 +116,7 @@ def declared(node: DeliveryNode, delivery: DeliveryTree) -> DeclaredApplication:
         details=(msgspec.structs.replace(application.details[0], start_secrets=start_secrets, custom=custom),),
         mentions=(*application.mentions, *referenced, *copied),
         team=Untrusted(find_team(mapping(obj.metadata.get("labels")), obj.annotations, delivery.repo.settings.team)),
-        runs_nothing=application.runs_nothing and _was_read_whole(node, delivery),
+        runs_nothing=not application.images and _runs_nothing(node, application.sources, delivery),
         parent=Untrusted(node.parent),
         paths=tuple(map(Untrusted, sorted(node.build.paths | own_file))),
     )
@@ -124,10 +129,19 @@ def _skips_policies(build: RenderedFolder) -> bool:
     return any(is_configured_without_policies(obj.body) for obj in build.objects if obj.kind == "ConfigMap")
 
 
-def _was_read_whole(node: DeliveryNode, delivery: DeliveryTree) -> bool:
-    """Return whether a unit has no objects but those that were found. A plugin may print any."""
-    has_plugin = any("plugin" in source for source in sources_of(node.obj))
-    return not (has_plugin or has_unread_files(delivery.repo, node.build.paths))
+def _runs_nothing(node: DeliveryNode, sources: Sequence[DeclaredSource], delivery: DeliveryTree) -> bool:
+    """Return whether none of a unit's objects can start a pod, and all that wasn't read is CRDs."""
+    build = node.build
+    has_plugin = any("plugin" in source for source in sources_of(node.obj))  # it may print any object
+    if has_plugin or not all(is_setting(item.group, item.kind) for item in build.objects):
+        return False
+    folders = [source for source in sources if not source.chart and (source.path or not source.ref)]
+    if build.unrendered and sources and not folders:  # it only has charts, so unread values change nothing
+        return all(chart.is_definitions for chart in build.unrendered)
+    foreign = folders if OTHER_REPOSITORY in build.unknown else []
+    if len(foreign) > 1:
+        foreign = [source for source in foreign if not delivery.own.is_own(source.repository, source.path)]
+    return lacks_only_definitions(build, foreign) and not has_unread_files(delivery.repo, build.paths)
 
 
 def _declare(
@@ -145,6 +159,7 @@ def _declare(
         flux.release_name(obj) if obj.kind == "HelmRelease" else obj.name, specific["namespace"]
     )
     details = read_rendered(build, place)
+    unrendered = build.unrendered
 
     # From here on, the build also has objects that are guessed from the values of database charts.
     build = expand_database_charts(build)
@@ -163,7 +178,7 @@ def _declare(
     claims = written_claims + guessed_claims
     guessed_hops = {hop(route.kind, route) for route in guessed_routes}
     guessed_hops -= {hop(route.kind, route) for route in written_routes}
-    declared_network = read_network(build.objects, build.values, place, build.unrendered)
+    declared_network = read_network(build.objects, unrendered, place)
     routes = follow_interceptor(written_routes + guessed_routes, build.objects, place)
     mounts = _name_mounted_claims(build, place)
     destination = name_destination(obj)
@@ -181,7 +196,6 @@ def _declare(
         has_guessed_version=has_unrendered_chart and any(main) and written_images.isdisjoint(main.images),
         remote_software=list_remote_software(obj.name, installed),
         has_only_jobs=is_rendered and has_only_jobs(obj.name, build.objects),
-        runs_nothing=is_rendered and not images and all(is_setting(item.group, item.kind) for item in build.objects),
         routes=tuple(dict.fromkeys(routes)),
         mentions=list_mentions(build, routes, home),
         offers=tuple(list_offers(build, home)),
@@ -194,7 +208,7 @@ def _declare(
         is_rendered=is_rendered,
         skips_policies=_skips_policies(build),
         links=tuple(sorted({link for item in own_objects for link in find_links(item.annotations)})),
-        tunnel=network.tunnel(images, build.objects, build.values, place),
+        tunnel=network.tunnel(images, build.objects, build.values, home),
         network=msgspec.structs.replace(
             declared_network, guessed=(*declared_network.guessed, *sorted(guessed_hops, key=str))
         ),

@@ -35,9 +35,7 @@ _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
 
-def read_network(
-    objects: Sequence[Obj], values: Sequence[Any], place: ReleaseName, unrendered: Sequence[UnrenderedChart] = ()
-) -> DeclaredNetwork:
+def read_network(objects: Sequence[Obj], unrendered: Sequence[UnrenderedChart], place: ReleaseName) -> DeclaredNetwork:
     """Return the Gateways, Services, tunnels and policies in an application's manifests, Helm values and patches."""
     facts = defaultdict[str, list[Any]](list)
     for obj in objects:
@@ -53,19 +51,23 @@ def read_network(
     has_rendered_services = any(service.type != "ClusterIP" for service in facts["services"])
     has_rendered_tunnel = bool(facts["tunnels"])
     written = set(_list_hops(facts))
-    for chart_values in values:
+    charts = [chart for chart in unrendered if chart.release]
+    for chart in charts:
+        home = place._replace(namespace=place.of_chart(chart).namespace)
         if not has_rendered_services:
-            facts["services"] += _find_services(chart_values, place)
+            facts["services"] += _find_services(chart.values, home)
         if not has_rendered_tunnel:
-            facts["tunnels"] += _find_tunnels(chart_values, place)
-        if _asks_for_host_ports(chart_values):
-            facts["on_nodes"].append(Hop(text(place.namespace), text(place.name), text("Helm release")))
+            facts["tunnels"] += _find_tunnels(chart.values, home)
+        if _asks_for_host_ports(chart.values):
+            facts["on_nodes"].append(Hop(text(home.namespace), text(home.name), text("Helm release")))
     facts["guessed"] = sorted(set(_list_hops(facts)) - written, key=str) + facts["on_nodes"]
     for obj in filter(describes_program, objects):
         facts["services"] += _find_services(obj.spec, place.of(obj)._replace(name=obj.name))
+    values = [chart.values for chart in charts]
     facts["traefiks"] += _find_traefiks(values, place) or _find_traefik_classes(objects)
     if values and not facts["forwarders"] and all(map(_is_scaled_to_zero, values)):
-        facts["forwarders"].append(DeclaredForwarder("", text(place.namespace), has_replicas=False))
+        namespaces = (place.of_chart(chart).namespace for chart in charts)
+        facts["forwarders"] += (DeclaredForwarder("", text(name), has_replicas=False) for name in namespaces)
     return DeclaredNetwork(**{field: tuple(dict.fromkeys(declared)) for field, declared in facts.items()})
 
 

@@ -51,7 +51,7 @@ def read_rendered(build: RenderedFolder, place: ReleaseName) -> Rendered:
     for obj, namespace in (*_list_embedded_stores(build, place), *_list_backup_stores(build, place)):
         kind = _KINDS[obj.group, obj.kind]
         facts[kind.field].append(_parse(kind, obj, namespace, is_autoscaled=False))
-    unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # remote bases of CRDs don't count
+    unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     parsed = {field: tuple(of_kind) for field, of_kind in facts.items()}

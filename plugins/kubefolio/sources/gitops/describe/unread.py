@@ -44,6 +44,7 @@ from kubefolio.sources.gitops.files.folders import (
     list_parents,
 )
 from kubefolio.sources.gitops.files.repository import (
+    FOREIGN_BASE,
     HIDING_OBJECTS,
     NO_INPUTS,
     NO_PATH,
@@ -195,7 +196,8 @@ def has_unread_files(repo: Repo, paths: set[str]) -> bool:
     """Return whether these files and folders have a file that couldn't be read, or that another tool renders."""
     for problem in repo.problems:
         is_gap = problem.kind_of_problem != "encrypted"  # only values are
-        if is_gap and not paths.isdisjoint((problem.file, *list_parents(problem.file))):
+        is_remote_base = problem.message.startswith(FOREIGN_BASE)  # a build lists its own
+        if is_gap and not is_remote_base and not paths.isdisjoint((problem.file, *list_parents(problem.file))):
             return True
     files = [file for path in paths for file in repo.tree.under(path)]
     return any(re.search(tool.path, file) for tool in _TOOLS for file in files)

@@ -94,6 +94,7 @@ WORK_PER_OBJECT = 8
 TOO_MANY = f"it renders to more than {MAX_OBJECTS} objects. The rest is left out"
 NO_PATH = MISSING_PATH
 NO_RESOURCE = "a resource isn't in the repository"
+FOREIGN_BASE = "a remote base belongs to another repository"
 NO_INPUTS = "its inputs aren't in Git"
 NO_JSONNET = "Jsonnet isn't supported"
 NOT_RENDERED = "Helm template could not be rendered"
@@ -135,7 +136,7 @@ class UnrenderedChart:
     patched: tuple[Plain, ...] = field(default=(), compare=False)
     """The `env` lists and ConfigMap data that kustomize patches add to the unrendered objects."""
     is_definitions: bool = False
-    """Whether this is a remote base that only holds CRDs."""
+    """Whether it only holds CRDs, going by its name or its URL."""
     has_affix: bool = field(default=False, compare=False)
     """Whether kustomize adds a `namePrefix` or `nameSuffix` to the unrendered objects."""
     version: str = ""

@@ -14,6 +14,8 @@ from dataclasses import replace
 from itertools import filterfalse
 from typing import NamedTuple
 
+from kubefolio.facts.grouping.idle import is_package_of_definitions
+from kubefolio.facts.repository import Chart
 from kubefolio.facts.values import Body, dotted, mapping, mappings, sequence, string, strings
 from kubefolio.sources.gitops.files import documents, globs
 from kubefolio.sources.gitops.files.budget import (
@@ -188,7 +190,7 @@ class Helm:
         build = RenderedFolder(charts=[archive.chart])
         manifests = self._find_rendered({"": archive}, {}, values.known, release, build) if values.are_valid else None
         name = posixpath.basename(archive.chart.name)
-        self._add_unrendered(build, name, values.known, version=archive.chart.version)
+        self._add_unrendered(build, remote_chart(name, archive.chart.version, archive.chart.repository), values.known)
         _set_release(build, release, place[0])
         if manifests is None:
             build.objects = embedded_objects(name, build.values, *place)
@@ -198,14 +200,17 @@ class Helm:
             forget_tags(build, values.certain)
         return build
 
-    def _add_unrendered(
-        self, build: RenderedFolder, name: str, values: Body, alias: str = "", version: str = ""
-    ) -> None:
+    def _add_unrendered(self, build: RenderedFolder, chart: Chart, values: Body, alias: str = "") -> None:
         values = conventions.parse_extra_objects(values)
         spend_on_values(values)
         build.values.append(values)
         images = self.repo.cache.results.recall(_list_images, values)
-        build.unrendered.append(UnrenderedChart(name, images, values, alias=alias, version=version))
+        is_definitions = is_package_of_definitions(chart.name, chart.repository)
+        build.unrendered.append(
+            UnrenderedChart(
+                str(chart.name), images, values, alias=alias, is_definitions=is_definitions, version=str(chart.version)
+            )
+        )
 
     def _find_rendered(
         self,
@@ -243,11 +248,13 @@ class Helm:
         self.learn(chart, library, printed)
         self.print_chart(chart, library, release, printed)
         build.add(printed)
-        lacks_templates = not (build.charts or any(name.endswith(YAML) for name in library.defined))
+        has_crds = posixpath.join(folder, "crds") in self.repo.tree.folders and not self.dependencies(folder)
+        lacks_templates = not (build.charts or has_crds or any(name.endswith(YAML) for name in library.defined))
         if printed.unknown or (lacks_templates and not printed.objects):  # they're in a library that we don't have
             all_values = under(self.repo.value(posixpath.join(folder, "values.yaml")), values)
             added = {dependency.alias for dependency in build.unrendered}
-            self._add_unrendered(build, name, {key: value for key, value in all_values.items() if key not in added})
+            own_values = {key: value for key, value in all_values.items() if key not in added}
+            self._add_unrendered(build, remote_chart(name, "", ""), own_values)
         _set_release(build, release, posixpath.join(folder, "values.yaml"))
         return build
 
@@ -311,7 +318,7 @@ class Helm:
                 _import_values(item, part, values)
             elif not string(item.get("repository")).startswith("file:") and item.get("repository"):
                 build.charts.append(remote_chart(item.get("name"), item.get("version"), item.get("repository")))
-                self._add_unrendered(build, string(item.get("name")), inner, key, string(item.get("version")))
+                self._add_unrendered(build, build.charts[-1], inner, key)
                 file = posixpath.join(folder, "values.yaml")
                 build.objects += embedded_objects(string(item.get("name")), [inner], file, 1)
         return chart

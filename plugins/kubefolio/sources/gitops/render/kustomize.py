@@ -21,7 +21,7 @@ from kubefolio.sources.gitops.files.budget import (
 from kubefolio.sources.gitops.files.checkout import OwnRepository, join
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.remote_charts import Archive
-from kubefolio.sources.gitops.files.repository import NO_RESOURCE, Obj, RenderedFolder, Repo, chart
+from kubefolio.sources.gitops.files.repository import FOREIGN_BASE, NO_RESOURCE, Obj, RenderedFolder, Repo, chart
 from kubefolio.sources.gitops.files.submodules import locate_in_submodule
 from kubefolio.sources.gitops.render import patches
 from kubefolio.sources.gitops.render.field_specs import OPTIONS, edit_fields, set_replicas
@@ -161,7 +161,7 @@ class Kustomize:
         entry = locate_in_submodule(self.repo, file, entry) or entry
         if REMOTE.search(entry):
             shown = repository_path(entry)
-            self.repo.problem(file, 0, "not-read", f"a remote base belongs to another repository: {shown}")
+            self.repo.problem(file, 0, "not-read", f"{FOREIGN_BASE}: {shown}")
             build.unknown.append(f"{UNREAD_BASE}: {shown}")
             maker, _, path = shown.partition("/")
             project = name_with_maker(maker, path.partition("/")[0].removesuffix(".git"))

@@ -5,9 +5,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from kubefolio.facts.base import Untrusted
+from kubefolio.facts.grouping.idle import is_package_of_definitions
 from kubefolio.facts.image import repository_path
 from kubefolio.facts.kinship import has_operator_version, is_bundle, is_product, is_similar_name, name_with_maker
-from kubefolio.facts.repository import OTHER_REPOSITORY, UNKNOWN_CLASS, DeclaredSource
+from kubefolio.facts.repository import OTHER_REPOSITORY, UNKNOWN_CLASS, UNREAD_BASE, DeclaredSource
 from kubefolio.facts.software import ONLY_DEFINITIONS, find_known
 from kubefolio.facts.values import Body, mapping, mappings
 from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder, UnrenderedChart, ValueImage
@@ -20,7 +21,12 @@ _NAMED_RELEASE = re.compile(
     r"(?:/download/|[?&]ref=)(?P<name>[a-z][a-z-]{0,62})-(?P<version>v?\d+\.\d+\.\d+)(?=[/&]|$)"
 )
 _SUBCHART = re.compile(r"-(?:operator|stack)$")
-_DEFINITIONS = re.compile(r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?![a-z]|-rbac)", re.IGNORECASE)
+_DEFINITIONS = re.compile(
+    r"(?<![a-z])(?<!with-)(?<!without-)(?<!no-)(?<!and-)crds?(?:/|$|(?![a-z]|-rbac|-and-)[^/]*\.ya?ml$)"
+)
+"""Finds `crd` at the end of a folder's name, or in a file's. The project `crd-schema-publisher` is a program."""
+_BESIDE_DEFINITIONS = re.compile(r"\b(?:examples?|conformance|webhook)(?:/|$)")
+"""The folders with workloads in a project such as the Gateway API."""
 _OUTLINES: dict[tuple[str, str], Body] = {
     ("", "PersistentVolumeClaim"): {"storageClassName": str(UNKNOWN_CLASS)},
     ("networking.k8s.io", "Ingress"): {"rules": [{}]},  # for a JSON patch that sets the host
@@ -45,9 +51,28 @@ def describe_release(url: str, project: str, file: str) -> UnrenderedChart:
     software = find_known(project)
     is_other_version = software and "operator" in project and not has_operator_version(software)
     runs_tagged_version = is_program and is_released and not is_other_version
-    if release and runs_tagged_version:
-        return UnrenderedChart(project, (ValueImage(("image",), "", release[1]),), file=file)
-    return UnrenderedChart(project, file=file, is_definitions=not is_program and bool(_DEFINITIONS.search(url)))
+    images = (ValueImage(("image",), "", release[1]),) if release and runs_tagged_version else ()
+    return UnrenderedChart(project, images, file=file, is_definitions=_leads_to_definitions(url, project))
+
+
+def _leads_to_definitions(url: str, project: str) -> bool:
+    """Return whether manifests are only CRDs, by their project, folder or file. A branch's name doesn't tell."""
+    path = repository_path(url.partition("?")[0]).lower()
+    if is_package_of_definitions(project):
+        return not _BESIDE_DEFINITIONS.search(path)
+    is_named_after_project = project and path.endswith(f"/{project.lower()}.yaml")
+    return bool(_DEFINITIONS.search(path)) and not is_named_after_project
+
+
+def lacks_only_definitions(build: RenderedFolder, foreign: Sequence[DeclaredSource] = ()) -> bool:
+    """Return whether all that wasn't read of a build is CRDs, which also holds if everything was read.
+
+    `foreign` are the build's sources that are folders of other repositories.
+    """
+    unread = [*build.unrendered, *map(describe_source, foreign)]
+    is_explained = all(reason.startswith((OTHER_REPOSITORY, UNREAD_BASE)) for reason in build.unknown)
+    is_each_described = len(build.unknown) <= sum(not each.release for each in unread)
+    return is_explained and is_each_described and all(each.is_definitions for each in unread)
 
 
 def outline_patched(patch: Obj, bases: Sequence[UnrenderedChart]) -> list[Obj]:
@@ -94,14 +119,9 @@ def with_remote_sources(build: RenderedFolder, sources: Sequence[DeclaredSource]
 
 def without_definitions(build: RenderedFolder) -> RenderedFolder:
     """Return a build without its remote sets of CRDs, if it has anything else that may run a program."""
-    others = [base for base in build.unrendered if not (base.is_definitions or _is_gateway_api(base))]
+    others = [base for base in build.unrendered if not base.is_definitions]
     has_program = others or has_lasting_workloads(build) or any(map(is_lasting_program, build.objects))
     return replace(build, unrendered=others) if has_program else build
-
-
-def _is_gateway_api(base: UnrenderedChart) -> bool:
-    """Return whether a remote base is the Gateway API, whose releases have nothing but definitions."""
-    return not base.release and base.name == "gateway-api"
 
 
 def list_remote_software(name: str, build: RenderedFolder) -> tuple[Untrusted, ...]:
@@ -117,7 +137,7 @@ def list_remote_software(name: str, build: RenderedFolder) -> tuple[Untrusted, .
     if build.charts:
         return _list_wrapped(build.unrendered)
     bases = without_definitions(build).unrendered
-    is_named_as_such = "crd" in name and find_known(name)
+    is_named_as_such = ("crd" in name and find_known(name)) or any(base.images for base in bases)
     if _has_only_definitions(build) and not is_named_as_such:
         return (Untrusted(ONLY_DEFINITIONS),)
     are_all_known = all(find_known(base.name) for base in bases)  # else it may only be what the other one needs
@@ -139,5 +159,4 @@ def _list_wrapped(charts: Sequence[UnrenderedChart]) -> tuple[Untrusted, ...]:
 def _has_only_definitions(build: RenderedFolder) -> bool:
     """Return whether everything unread in a build is remote CRDs, and no rendered object may run a program."""
     may_run = any(obj.is_delivery or describes_program(obj) or obj.kind in SHORT_LIVED for obj in build.objects)
-    are_definitions = {base.is_definitions for base in build.unrendered} == {True}
-    return are_definitions and len(build.unknown) <= len(build.unrendered) and not may_run
+    return bool(build.unrendered) and lacks_only_definitions(build) and not may_run
