@@ -78,7 +78,18 @@ class UndeployedFolder(msgspec.Struct, frozen=True):
     is_set_aside: Public[bool] = False
     """Whether it's named like an archive, an example or a test, or is a file that a deployed kustomization skips."""
     is_excluded: Public[bool] = False
-    """Whether an ApplicationSet's generator excludes it. It may be switched off, or applied by hand."""
+    """Whether an ApplicationSet's generator or Flux excludes it. It may be switched off, or applied by hand."""
+
+
+class IgnoredApplication(msgspec.Struct, frozen=True, order=True):
+    """What would be an application, if Argo CD or Flux weren't told to ignore its manifests."""
+
+    namespace: Name[Untrusted]
+    name: Name[Untrusted]
+    other_names: Private[tuple[Untrusted, ...]] = ()
+    """Those by which the owner may have hidden it: its former names, and its software's."""
+    is_renamed: Public[bool] = False
+    """Whether `name` is the owner's, from `applications.rename`."""
 
 
 class Readme(msgspec.Struct, frozen=True):
@@ -115,6 +126,8 @@ class Repository(msgspec.Struct, frozen=True, omit_defaults=True):
     controllers: Public[tuple[str, ...]] = ()
     """The IDs of the software that deploys it, such as `argo-cd`. Public facts lack those that the owner hides."""
     undeployed: Private[tuple[UndeployedFolder, ...]] = ()
+    ignored: Public[tuple[IgnoredApplication, ...]] = ()
+    """Earlier releases listed these, so the owner's files and the history may name them."""
 
 
 class Chart(msgspec.Struct, frozen=True, order=True):

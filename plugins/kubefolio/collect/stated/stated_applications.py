@@ -1,16 +1,17 @@
 """Look up the names in the `applications` option, before redaction replaces them."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from kubefolio.collect.stated.name_filter import NO_NAMES, NameFilter
 from kubefolio.collect.stated.stated_names import StatedNames, has_real_names
-from kubefolio.facts.base import Missing, attempt
+from kubefolio.facts.base import Missing, Untrusted, attempt
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.grouping.corrections import Correction, StatedApplications
 from kubefolio.facts.image import parse_image
 from kubefolio.model.applications import Application, list_units
+from kubefolio.model.ignored import index_ignored, list_ignored, with_ignored
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
@@ -40,7 +41,8 @@ def state_applications(
     if aliased or any(ALIAS.search("/".join(_place(application))) for application in known):
         report = ignore  # an entry may name a workload or an image that has an alias
         name_filter = NO_NAMES
-    names = StatedNames(known, name_filter, clusters, is_complete=has_real_names(facts))
+    bare = _rename_ignored(bare, stated.rename)
+    names = StatedNames(known, index_ignored(bare), name_filter, clusters, is_complete=has_real_names(facts))
     corrector = _Corrector(known, names, report, name_filter)
     for name, parts in stated.split.items():
         corrector.check_split(name, parts)
@@ -52,6 +54,14 @@ def state_applications(
         corrector.choose_image(name, image)
     corrections = corrector.corrections | {correction.application: correction for correction in aliased}
     return replace(bare, corrections=tuple(corrections.values()))
+
+
+def _rename_ignored(facts: FactSet, new_names: Mapping[str, str]) -> FactSet:
+    """Return facts that also know the applications which Argo CD or Flux ignores by the owner's names for them."""
+    index = index_ignored(facts)
+    meant = ((index[name], new_name) for name, new_name in new_names.items() if name in index)
+    renamed = (replace(application, name=Untrusted(new_name), is_renamed=True) for application, new_name in meant)
+    return with_ignored(facts, sorted({*list_ignored(facts), *renamed}))
 
 
 def _place(application: Application) -> _Place:

@@ -12,6 +12,7 @@ from kubefolio.facts.dependencies import Edge, StatedDependencies
 from kubefolio.facts.factset import FactSet
 from kubefolio.model.applications import Application, list_with_apart
 from kubefolio.model.dependencies import find_dependencies
+from kubefolio.model.ignored import index_ignored
 from kubefolio.privacy.aliases import ALIAS
 from kubefolio.support.errors import SettingsError
 from kubefolio.support.problems import Problem, ReportProblems, Severity
@@ -44,8 +45,10 @@ def state_dependencies(
     if isinstance(known, Missing):
         return facts
     is_complete = has_real_names(facts) and not may_be_old
-    users = StatedNames(known, name_filter, clusters, is_complete=is_complete)
-    targets = StatedNames(known, name_filter, clusters[:1], is_complete=is_complete)  # no edge leaves its cluster
+    ignored = index_ignored(facts)
+    users = StatedNames(known, ignored, name_filter, clusters, is_complete=is_complete)
+    own_cluster = clusters[:1]  # no edge leaves its cluster
+    targets = StatedNames(known, ignored, name_filter, own_cluster, is_complete=is_complete)
     for target in find_dependencies(bare).targets:
         if not isinstance(target, Application):
             targets.add(target, target.name)

@@ -1,6 +1,6 @@
 """Look up the applications that an option names, in the facts of one cluster."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from kubefolio.collect.stated.name_filter import NameFilter
 from kubefolio.facts.base import Missing
@@ -9,7 +9,7 @@ from kubefolio.facts.gaps import NEWER_KINDS, find_gap, pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
 from kubefolio.model.applications import Application
 from kubefolio.model.dependencies import Target
-from kubefolio.model.lookup import find_named, index_by_name
+from kubefolio.model.lookup import find_named, index_by_name, list_readings
 from kubefolio.model.zones import has_only_git
 from kubefolio.support.errors import SettingsError
 
@@ -30,9 +30,19 @@ class StatedNames:
     """Finds applications by the spellings of `model.lookup`. Options can't tell apart those with the same place."""
 
     def __init__(
-        self, known: Sequence[Application], name_filter: NameFilter, clusters: Sequence[str], *, is_complete: bool
+        self,
+        known: Sequence[Application],
+        ignored: Container[str],
+        name_filter: NameFilter,
+        clusters: Sequence[str],
+        *,
+        is_complete: bool,
     ) -> None:
-        """Take the applications of the first of `clusters`. Unless they're complete, no name is called unknown."""
+        """Take the applications of the first of `clusters`. Unless they're complete, no name is called unknown.
+
+        Neither is a spelling in `ignored`, of an application that Argo CD or Flux ignores.
+        """
+        self._ignored = ignored
         self._index: dict[str, list[Target]] = {name: list(meant) for name, meant in index_by_name(known).items()}
         self._name_filter = name_filter
         self._cluster, *self._other_clusters = clusters or [""]
@@ -59,7 +69,8 @@ class StatedNames:
         meant = list(by_place.values())
         prefix, _, name = written.rpartition("/")  # the prefix may have a cluster, a namespace, or both
         is_elsewhere = prefix.partition("/")[0] in self._other_clusters
-        if not meant and self._is_complete and not is_elsewhere:
+        is_ignored = any(spelling in self._ignored for spelling in list_readings(written, self._cluster))
+        if not meant and self._is_complete and not (is_elsewhere or is_ignored):
             where = f"in the cluster {self._cluster}: " if self._cluster else ""
             raise SettingsError(where + self._name_filter.explain_unknown_application(written, self._index).text)
         # An application that became several leaves its former name to all of them, its successors.

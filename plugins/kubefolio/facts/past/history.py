@@ -77,6 +77,8 @@ class State(Dated, frozen=True, omit_defaults=True):
     """The applications that each key of `versions` is about: see `facts.past.hidden_versions`."""
     gaps: Values | None = None
     """The kinds and the parts of Git that weren't read and may hide applications, each with its extent."""
+    counting: Values | None = None
+    """How applications in Git were counted. Lines without `ignored` may have some that their deployer ignores."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))

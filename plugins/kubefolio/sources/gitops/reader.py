@@ -24,6 +24,7 @@ from kubefolio.facts.repository import (
     DeclaredApplicationSet,
     DeclaredDocument,
     DocumentProblem,
+    IgnoredApplication,
     Repository,
     Unread,
     WaveStep,
@@ -35,6 +36,7 @@ from kubefolio.facts.values import text
 from kubefolio.sources.gitops.describe.by_hand import assign_environments, list_applied_paths
 from kubefolio.sources.gitops.describe.connections import connect_applications, forget_mentions
 from kubefolio.sources.gitops.describe.declaration import application_set, declared
+from kubefolio.sources.gitops.describe.ignored import name_ignored
 from kubefolio.sources.gitops.describe.inventory import list_applications
 from kubefolio.sources.gitops.describe.readmes import add_readmes
 from kubefolio.sources.gitops.describe.standalone import read_applied_by_hand, read_standalone
@@ -271,7 +273,8 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
     walks, nodes = _follow_roots(delivery, starts)
     by_hand = _find_paths(repo, settings.applied_by_hand or ())
     if further := by_hand and roots.find_applied(by_hand, nodes):
-        walks, nodes = _follow_roots(delivery, [*starts, *further])
+        starts = [*starts, *further]
+        walks, nodes = _follow_roots(delivery, starts)
     for node in nodes:
         repo.helm_requests.update(node.build.helm_requests)
     applied: set[str] = set()
@@ -316,6 +319,7 @@ def deployed(repo: Repo, own: OwnRepository, written: list[Obj], repository: Rep
             pulls_charts=settings.pull_charts,
             controllers=list_controllers(applications),
             undeployed=find_undeployed(roots, written, nodes, applied),
+            ignored=_find_ignored(delivery, starts, walks) if any(node.build.ignored for node in nodes) else (),
         ),
         declared=applications,
         order=_list_steps(applications, choice.walks),
@@ -332,6 +336,19 @@ def _follow_roots(delivery: DeliveryTree, starts: list[Start]) -> tuple[dict[str
     walks = follow_environments(delivery, environments.labelled(starts))
     walks = walks or {"": follow(delivery, [start.obj for start in starts])}
     return walks, list(chain.from_iterable(walk.nodes for walk in walks.values()))
+
+
+def _find_ignored(
+    delivery: DeliveryTree, starts: list[Start], walks: dict[str, Walk]
+) -> tuple[IgnoredApplication, ...]:
+    """Return the applications that the roots would also lead to, if Argo CD and Flux ignored nothing."""
+    problems = set(delivery.repo.problems)
+    possible, _ = _follow_roots(delivery.with_ignored(), starts)
+    delivery.repo.problems.intersection_update(problems)  # what isn't deployed has none
+    return name_ignored(
+        chain.from_iterable(walk.applications for walk in possible.values()),
+        chain.from_iterable(walk.applications for walk in walks.values()),
+    )
 
 
 def _find_paths(repo: Repo, paths: Iterable[str]) -> list[str]:

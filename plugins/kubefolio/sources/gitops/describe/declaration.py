@@ -50,7 +50,7 @@ from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Obj, RenderedFolder
 from kubefolio.sources.gitops.follow import flux
-from kubefolio.sources.gitops.follow.argocd import chart_name, sources_of
+from kubefolio.sources.gitops.follow.argocd import HOOK, chart_name, sources_of
 from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, DeliveryNode, DeliveryTree, name_destination
 from kubefolio.sources.gitops.render.images import of_build, of_objects, read_image
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
@@ -63,7 +63,6 @@ from kubefolio.sources.gitops.render.remote_bases import (
 from kubefolio.support.go_yaml import Plain
 
 WAVE = "argocd.argoproj.io/sync-wave"
-HOOK = "argocd.argoproj.io/hook"
 _KEPT_WITH_FLUX = frozenset({FLUX_SOURCE, "image.toolkit.fluxcd.io", "notification.toolkit.fluxcd.io"})
 """Flux's API groups whose objects often live in `flux-system`, and so don't tell an application's namespace."""
 

@@ -63,6 +63,7 @@ class _Finder:
         self._read = list_read_paths(nodes) | set(applied)
         self._followed = {node.obj.place for node in nodes}
         self._sets = [node.obj for node in nodes if node.obj.kind == "ApplicationSet"]
+        self._ignored = {file for node in nodes for file in node.build.ignored}
         self._opaque: set[str] = set()
         """The folders that are deployed in a way that we can't render, such as by a plugin."""
         for node in nodes:
@@ -139,6 +140,8 @@ class _Finder:
         return tuple(self._describe(place, contents[place], excluded) for place in sorted(contents))
 
     def _list_excluded(self, places: Collection[str]) -> Iterator[str]:
+        for file in self._ignored:
+            yield from (place for place in (file, *list_parents(file)) if place in places)
         for application_set in self._sets:
             for rule in nested(application_set.spec.get("generators")):
                 if rule.get("exclude") is True:

@@ -362,6 +362,7 @@ def find_unreached(
     reached.update([posixpath.join(path, "Chart.yaml") for path in reached & repo.charts])
     files = {obj.file for obj in written if is_workload(obj) or obj.kind in ("HelmRelease", "Application")}
     files.update(posixpath.join(folder, "Chart.yaml") for folder in repo.charts)
+    files.difference_update(*(node.build.ignored for node in nodes))
     unreached = {file for file in files - reached if not (is_retired_path(file) or is_trial_path(file))}
     if len(unreached) >= _MIN_UNREACHED and len(unreached) > len(files & reached):
         yield from _report("unreached", (find_own_folder(posixpath.dirname(file)) or file for file in unreached))

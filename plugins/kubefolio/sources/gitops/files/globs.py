@@ -68,13 +68,13 @@ def file_pattern(pattern: str) -> Pattern:
     return Pattern(regex.pattern.removesuffix(r"\Z") + r"(?:/.*)?\Z") if is_plain else regex
 
 
-def ignored(path: str, rules: list[str]) -> bool:
+def ignored(path: str, rules: list[str], *, default: bool = False) -> bool:
     """Return whether gitignore rules exclude a path. The last rule that matches the path or a parent folder wins."""
     for rule in reversed(rules):
         spend(1)
         if ignore_pattern(rule.removeprefix("!")).match(path):
             return not rule.startswith("!")
-    return False
+    return default
 
 
 @lru_cache(maxsize=2_000)

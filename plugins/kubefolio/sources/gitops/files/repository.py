@@ -176,6 +176,8 @@ class RenderedFolder:
     """The remote charts that Helm rendered, as their values describe them."""
     helm_requests: list[str] = field(default_factory=list)
     """The hash of each release that wasn't in the cache of rendered charts."""
+    ignored: list[str] = field(default_factory=list)
+    """The files with manifests that Argo CD or Flux is told to ignore."""
 
     def without_paths(self) -> RenderedFolder:
         """Return a copy without `paths` to use as a cache key, since a set's order differs between runs."""
@@ -238,6 +240,7 @@ class BlobCache:
 
 YAML = (".yaml", ".yml")
 KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+SOURCE_IGNORE = ".sourceignore"
 EMPTY = ParsedFile([], [])
 
 
@@ -303,6 +306,12 @@ class Repo:
                 branches.update(_list_revisions(mapping(document.body)))
         usual = max(branches, key=branches.__getitem__, default="")
         return "" if any(map(str.isdigit, usual)) or "*" in usual else usual
+
+    @cached_property
+    def folders_with_source_ignore(self) -> list[str]:
+        """The folders that have a `.sourceignore`, each before its subfolders."""
+        files = (path for path in self.tree.files if f"/{path}".endswith(f"/{SOURCE_IGNORE}"))
+        return sorted(map(posixpath.dirname, files))
 
     def build_within_budget(self, file: str, line: int, render: Callable[[], RenderedFolder]) -> RenderedFolder:
         """Call `render` within an application's work limit. Past it, report a problem and return an empty build."""

@@ -19,7 +19,7 @@ from kubefolio.sources.gitops.files.checkout import OwnRepository, join
 from kubefolio.sources.gitops.files.folders import is_retired_path
 from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, HOLDERS, Obj, RenderedFolder, Repo
 from kubefolio.sources.gitops.follow import applicationset, flux
-from kubefolio.sources.gitops.follow.argocd import ArgoCD
+from kubefolio.sources.gitops.follow.argocd import ArgoCD, without_skipped
 from kubefolio.sources.gitops.follow.clusters import OWN_CLUSTER, RegisteredCluster, list_clusters, selects_clusters
 from kubefolio.sources.gitops.follow.environments import SHARED
 from kubefolio.sources.gitops.follow.flux import Flux, instance_as_kustomization
@@ -89,6 +89,14 @@ class DeliveryTree:
         self._written_clusters: list[RegisteredCluster] = []
         self.shared_files: set[str] = set()
         """The files of ApplicationSets, and those from which one generates several Applications."""
+        self._applies_ignored = False
+
+    def with_ignored(self) -> DeliveryTree:
+        """Return a copy that also follows the manifests that Argo CD or Flux is told to ignore."""
+        tree = copy(self)
+        tree.nodes = {}
+        tree._applies_ignored = True  # noqa: SLF001
+        return tree
 
     def learn(self, objects: Iterable[Obj], patch_files: Container[str] = ()) -> None:
         """Index the Flux sources and ConfigMaps in all files, for references that match nothing seen deployed."""
@@ -217,6 +225,7 @@ class DeliveryTree:
             return self._generate(obj, clusters)
         if obj.kind == "Application":
             build = self.argocd.build(obj)
+            build = build if self._applies_ignored else without_skipped(build)
         elif obj.kind == "HelmRelease":
             build = self._flux_for(obj).release(obj)
         else:
@@ -232,6 +241,7 @@ class DeliveryTree:
         """Return a Flux renderer that looks up sources and ConfigMaps from this object's point of view."""
         renderer = copy(self.flux)
         renderer.find = partial(self.find, referrer=obj)
+        renderer.applies_ignored = self._applies_ignored
         return renderer
 
     def _register(self, node: DeliveryNode) -> None:

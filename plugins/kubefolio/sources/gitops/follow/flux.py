@@ -6,6 +6,8 @@ import posixpath
 import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import cache, partial
 from itertools import accumulate
 from typing import NamedTuple
 
@@ -24,13 +26,15 @@ from kubefolio.sources.gitops.files.repository import (
     FLUX_KUSTOMIZE,
     NO_INPUTS,
     NO_PATH,
+    SOURCE_IGNORE,
     YAML,
     Obj,
     RenderedFolder,
     Repo,
     chart,
 )
-from kubefolio.sources.gitops.follow.flux_artifacts import artifact_folder
+from kubefolio.sources.gitops.follow.flux_artifacts import artifact_folder, list_origins
+from kubefolio.sources.gitops.follow.flux_ignore import IgnoreRules
 from kubefolio.sources.gitops.follow.flux_variables import substituted
 from kubefolio.sources.gitops.render.gotemplate import TemplateLimitError, render
 from kubefolio.sources.gitops.render.helm import Helm, ReleaseToRender
@@ -50,6 +54,8 @@ _FILLED_IN_LATER = re.compile(r"\$\{|\b__[A-Z]\w*__\b")
 
 Find = Callable[[Body, str], Obj | None]
 """Finds the object that a reference in a namespace points to."""
+_IsIgnored = Callable[[str], bool]
+"""Tells whether a source's artifact lacks a file of the repository."""
 
 
 class ChartSource(NamedTuple):
@@ -79,6 +85,8 @@ class Flux:
         self.find = find
         self.applied: defaultdict[str, set[str]] = defaultdict(set)
         """The paths that Kustomizations apply from each OCI artifact or bucket, by the source's name."""
+        self.applies_ignored = False
+        """Whether only the repository's top `.sourceignore` counts, to learn what the other rules leave out."""
 
     def build(self, obj: Obj) -> RenderedFolder:
         """Render a Kustomization at the revision that its source pins."""
@@ -94,6 +102,7 @@ class Flux:
             return build
         flux = Flux(pinned.repo, self.own, pinned, pinned.helm, self.find)
         flux.applied = self.applied
+        flux.applies_ignored = self.applies_ignored
         return render(flux)
 
     def build_folder(self, obj: Obj) -> RenderedFolder:
@@ -105,11 +114,27 @@ class Flux:
             message = f"{NO_PATH}: Kustomization {obj.name}, {string(obj.spec.get('path'))}"
             self.repo.problem(obj.file, obj.line, "not-found", message)
             return RenderedFolder(unknown=[NO_PATH])
-        if self.repo.kustomization(folder):
-            build = self.kustomize.build_edited(folder, obj.file, _list_edits(obj))
-        else:
-            build = self.overridden(obj, folder, self.generated(folder))
-        return self.substituted(obj, build)
+        if self.applies_ignored:
+            return self.substituted(obj, self._build_files(obj, folder, None))
+        is_ignored = cache(self._read_ignore_rules(obj, folder).ignores)
+        return self.substituted(obj, _without_ignored(self._build_files(obj, folder, is_ignored), is_ignored))
+
+    def _build_files(self, obj: Obj, folder: str, is_ignored: _IsIgnored | None) -> RenderedFolder:
+        file = self.repo.kustomization(folder)
+        if file and not (is_ignored and is_ignored(file)):
+            return self.kustomize.build_edited(folder, obj.file, _list_edits(obj))
+        return self.overridden(obj, folder, self.generated(folder, is_ignored))
+
+    def _read_ignore_rules(self, obj: Obj, folder: str) -> IgnoreRules:
+        """Return the rules of the source that a Kustomization's folder comes from."""
+        path = string(obj.spec.get("path"))
+        source = self.find(mapping(obj.spec.get("sourceRef")), obj.namespace)
+        if source is not None and source.kind == "ExternalArtifact":
+            origins = (origin for origin in list_origins(source, path) if self._locate(*origin) == folder)
+            ref, path = next(origins)
+            source = self.find(ref, "")
+        root = folder.removesuffix(join("", path) or "").rstrip("/")
+        return IgnoreRules(self.repo, source.spec if source else {}, root)
 
     def folder(self, obj: Obj) -> str | None:
         """Return the folder that a Kustomization applies; None if it's in another repository."""
@@ -160,23 +185,39 @@ class Flux:
         likely = [root for root, count in roots.items() if count >= needed and not is_retired_path(f"{root}/")]
         return min(likely, key=lambda root: (-roots[root], root.count("/"), root), default=None)
 
-    def generated(self, folder: str) -> RenderedFolder:
-        """Render a folder without a kustomization as Flux does: its manifests, and subfolders with a kustomization."""
+    def generated(self, folder: str, is_ignored: _IsIgnored | None = None) -> RenderedFolder:
+        """Render a folder without a kustomization as Flux does: its manifests, and subfolders with a kustomization.
+
+        Without a source's rules, those of the repository's top `.sourceignore` apply.
+        """
         build = RenderedFolder(paths={folder or "."})
-        rules = globs.ignore_rules(self.repo.text(".sourceignore"))
+        is_ignored = is_ignored or partial(globs.ignored, rules=globs.ignore_rules(self.repo.text(SOURCE_IGNORE)))
+
+        def has_kustomization(candidate: str) -> bool:
+            file = self.repo.kustomization(candidate)
+            return file is not None and not is_ignored(file)
+
         built: list[str] = []
         for path in self.repo.tree.under(folder):
-            if any(path.startswith(f"{done}/") for done in built) or globs.ignored(path, rules):
+            if any(path.startswith(f"{done}/") for done in built):
+                continue
+            if is_ignored(path):
+                build.ignored += [path] if self._has_manifests(path) else []
                 continue
             parents = posixpath.dirname(path).removeprefix(folder).strip("/").split("/")
             candidates = (posixpath.join(folder, *parts) for parts in accumulate([part] for part in parents if part))
-            inner = next((candidate for candidate in candidates if self.repo.kustomization(candidate)), None)
+            inner = next(filter(has_kustomization, candidates), None)
             if inner is not None:
                 built.append(inner)
                 build.add(self.kustomize.build(inner))
             elif path.endswith(YAML) and not self.repo.is_chart_template(path):
                 build.objects += self.repo.objects(path)
         return build
+
+    def _has_manifests(self, path: str) -> bool:
+        if path == self.repo.kustomization(posixpath.dirname(path)):
+            return True
+        return path.endswith(YAML) and not self.repo.is_chart_template(path) and bool(self.repo.objects(path))
 
     def overridden(self, obj: Obj, folder: str, build: RenderedFolder) -> RenderedFolder:
         """Apply a Flux Kustomization's patches, images, namespace and labels to the rendered objects."""
@@ -312,6 +353,20 @@ def _read_variables(source: Obj) -> dict[str, str]:
         return {key: string(value) for key, value in mapping(source.body.get("data")).items()}
     keys = _read_template(source) if source.kind == "ExternalSecret" else mapping(source.body.get("keys"))
     return {key: f"${{{key}}}" for key in keys}
+
+
+def _without_ignored(build: RenderedFolder, is_ignored: _IsIgnored) -> RenderedFolder:
+    """Return a build without what a kustomization takes from ignored files. Flux can't apply that."""
+    ignored = set(filter(is_ignored, {each.file for each in (*build.objects, *build.unrendered)}))
+    if not ignored:
+        return build
+    return replace(
+        build,
+        objects=[obj for obj in build.objects if obj.file not in ignored],
+        unrendered=[base for base in build.unrendered if base.file not in ignored],
+        paths=build.paths - ignored,
+        ignored=[*build.ignored, *sorted(ignored)],
+    )
 
 
 def _read_template(external_secret: Obj) -> Body:
