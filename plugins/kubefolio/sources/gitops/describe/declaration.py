@@ -2,6 +2,8 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
+from itertools import filterfalse
 
 import msgspec
 
@@ -48,7 +50,7 @@ from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import is_object
-from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Obj, RenderedFolder
+from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import HOOK, chart_name, sources_of
 from kubefolio.sources.gitops.follow.delivery import ARGO_KINDS, DeliveryNode, DeliveryTree, name_destination
@@ -130,7 +132,7 @@ def _skips_policies(build: RenderedFolder) -> bool:
 
 def _runs_nothing(node: DeliveryNode, sources: Sequence[DeclaredSource], delivery: DeliveryTree) -> bool:
     """Return whether none of a unit's objects can start a pod, and all that wasn't read is CRDs."""
-    build = node.build
+    build = replace(node.build, unrendered=list(filterfalse(_is_empty, node.build.unrendered)))
     has_plugin = any("plugin" in source for source in sources_of(node.obj))  # it may print any object
     if has_plugin or not all(is_setting(item.group, item.kind) for item in build.objects):
         return False
@@ -141,6 +143,12 @@ def _runs_nothing(node: DeliveryNode, sources: Sequence[DeclaredSource], deliver
     if len(foreign) > 1:
         foreign = [source for source in foreign if not delivery.own.is_own(source.repository, source.path)]
     return lacks_only_definitions(build, foreign) and not has_unread_files(delivery.repo, build.paths)
+
+
+def _is_empty(chart: UnrenderedChart) -> bool:
+    """Return whether app-template is told to make nothing, as when an ApplicationSet gives it to every folder."""
+    sections = {key: value for key, value in chart.values.items() if key not in ("global", "defaultPodOptions")}
+    return chart.name == "app-template" and sections == {"controllers": {}}
 
 
 def _declare(
