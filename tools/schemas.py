@@ -16,7 +16,7 @@ from typing import Any
 
 import msgspec
 
-from kubefolio.claims.ledger import KEYS, TRANSLATED, Claim
+from kubefolio.claims.ledger import KEYS, SOFTWARE_KEYS, TRANSLATED, Claim
 from kubefolio.config.environment import SHORT_FORM
 from kubefolio.config.mkdocs_yml import PLUGIN
 from kubefolio.config.settings import Settings
@@ -94,8 +94,11 @@ def build_claims() -> Schema:
     claim = {
         "type": "object",
         "properties": fields,
-        "required": ["id", "says"],
-        "anyOf": [{"required": ["measure", "expect"]}, {"required": ["stated"]}],
+        "anyOf": [
+            {"required": ["id", "says", "measure", "expect"]},
+            {"required": ["id", "says", "stated"]},
+            *({"required": [key]} for key in SOFTWARE_KEYS),
+        ],
         "additionalProperties": False,
     }
     claims = {"type": ["array", "null"], "items": {"$ref": "#/definitions/Claim"}}

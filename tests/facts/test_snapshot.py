@@ -64,7 +64,7 @@ def test_one_more_fact_adds_one_line() -> None:
 
 
 def test_fields_have_the_order_of_the_type() -> None:
-    written = tuple(field for field in FactSet.__struct_fields__ if field != "named_kinds")  # only if there are any
+    written = tuple(field for field in FactSet.__struct_fields__ if field not in ("named_kinds", "census"))  # if any
     assert tuple(json.loads(encode_snapshot(scenario("healthy")))) == written
 
 

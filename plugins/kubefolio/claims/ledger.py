@@ -11,11 +11,13 @@ import yaml
 
 from kubefolio.claims.expectation import is_all, is_bare, parse_terms, spell_expectation
 from kubefolio.measures.part_and_total import list_names
+from kubefolio.measures.software import name_ready, name_total
+from kubefolio.model.technologies import spell_as_id
 from kubefolio.support.bounded_yaml import YamlLimitError
 from kubefolio.support.errors import LedgerError
 from kubefolio.support.front_matter import find_misspelt, parse_front_matter
 from kubefolio.support.frozen import frozen
-from kubefolio.support.language import ENGLISH, current_language, tr_known
+from kubefolio.support.language import ENGLISH, Message, current_language, tr_known
 from kubefolio.support.page_text import blank_code_blocks
 from kubefolio.support.problems import Place, Problem, Severity
 from kubefolio.support.spelling import spell_duration, suggest
@@ -46,6 +48,10 @@ class Claim:
     """Name of a measure, or `part/total`."""
     expect: str = ""
     """Like `>= 30`, `at most 3`, or `all` of a total."""
+    runs: str = ""
+    """Software that the cluster runs, such as `Cilium`. The claim then needs no other key."""
+    does_not_run: str = ""
+    """Software of the platform that it doesn't run, such as `kube-proxy`. The claim then needs no other key."""
     window: str = ""
     """How much time the measure must cover, as in `30d`."""
     tolerance: str = ""
@@ -89,7 +95,7 @@ class Claim:
     @property
     def sentence(self) -> str:
         """Return the sentence in the current language."""
-        return self._in_words("says", self.says)
+        return self._in_words("says", tr_known(self.says) if isinstance(self.says, Message) else self.says)
 
     @property
     def excuse(self) -> str:
@@ -106,6 +112,8 @@ KEYS = tuple(field.name for field in fields(Claim) if field.name not in _NOT_KEY
 _ID = re.compile(r"[a-z0-9]+([._-][a-z0-9]+)*")
 TRANSLATED = ("says", "stated")
 """Keys that can have a text for each language."""
+SOFTWARE_KEYS = ("runs", "does_not_run")
+"""Keys that are a whole claim."""
 _CLAIMS_KEY = re.compile(r"^[ \t]*claims ?:", re.MULTILINE)
 _NO_CLAIM = "begin each claim with `- id:`"
 _QUOTE = '. Put it in quotes, as in expect: ">= 30"'
@@ -210,8 +218,41 @@ def _parse_item(item: yaml.Node, file: str, mistakes: list[Mistake]) -> Claim:
         except ValueError as error:
             mistakes.append(Mistake(line_of(key), str(error)))
         lines[name] = line_of(key)
-    mistakes.extend(_find_missing_keys(texts["id"] or "this claim", lines, place))
+    if key_of_software := next((key for key in SOFTWARE_KEYS if key in texts), ""):
+        mistakes.extend(_find_needless_keys(key_of_software, lines))
+        texts = _expand(key_of_software, texts[key_of_software]) | {key: text for key, text in texts.items() if text}
+    else:
+        mistakes.extend(_find_missing_keys(texts["id"] or "this claim", lines, place))
     return Claim(place=place, translations=tuple(translations), **texts)
+
+
+def _expand(key: str, words: str) -> dict[str, str]:
+    """Return the keys that `runs` or `does_not_run` stands for."""
+    says = Message("doesn't run {software}", software=words)
+    if key == "runs":
+        says = Message("runs {software}", software=words)
+    measure, expect = measure_software(key, words)
+    return {"id": spell_as_id(f"{key} {words}"), "says": says, "measure": measure, "expect": expect}
+
+
+def measure_software(key: str, words: str) -> tuple[str, str]:
+    """Return the measure and the expectation of `runs` or `does_not_run`."""
+    return (name_ready(words), ">= 1") if key == "runs" else (name_total(words), "== 0")
+
+
+def spell_check(measure: str, expect: str) -> dict[str, str]:
+    """Return the keys that say how a claim is checked, in their shortest form."""
+    words = measure.replace("software.", "", 1).rpartition(".")[0]
+    for key in SOFTWARE_KEYS:
+        if measure_software(key, words) == (measure, expect):
+            return {key: words}
+    return {"measure": measure, "expect": expect}
+
+
+def _find_needless_keys(key_of_software: str, lines: Mapping[str, int]) -> Iterator[Mistake]:
+    for key in ("measure", "expect", "window", "tolerance", "stated", *SOFTWARE_KEYS):
+        if key in lines and key != key_of_software:
+            yield Mistake(lines[key], f"'{key_of_software}' is a whole claim. Remove '{key}', or begin another claim")
 
 
 def _read_text(name: str, value: yaml.Node) -> str:

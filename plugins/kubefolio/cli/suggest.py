@@ -13,7 +13,7 @@ from kubefolio.authoring.written import LEDGER, list_pages, read_claims, read_pa
 from kubefolio.claims import check_claims
 from kubefolio.claims.find import Found, find_numbers
 from kubefolio.claims.find_results import TypedRow, find_rows
-from kubefolio.claims.ledger import Claim, Ledger
+from kubefolio.claims.ledger import Claim, Ledger, spell_check
 from kubefolio.cli.options import CONFIG
 from kubefolio.cli.site import OwnSite, open_site
 from kubefolio.cli.suggest_results import ask_about_rows, confirm, describe_today, propose_rows
@@ -67,7 +67,9 @@ def _propose(number: Found) -> ResultLine:
     if number.claim:
         how = f"Link it: [{number.text}](claim:{number.claim})"
     else:
-        how = f'Claim it: measure: {number.measure}, expect: "{number.expect}"'
+        keys = spell_check(number.measure, number.expect)
+        written = (f'{key}: "{text}"' if key == "expect" else f"{key}: {text}" for key, text in keys.items())
+        how = f"Claim it: {', '.join(written)}"
     return ResultLine("skipped", f'"{number.text}"\n{how}', "Claims", number.place.file, number.place.line)
 
 
@@ -142,7 +144,7 @@ def _is_measured(measure: str, site: OwnSite) -> bool:
 
 def _choose_id(measure: str, taken: Collection[str]) -> str:
     """Return a free ID. It's never the measure's whole name, which has an anchor of its own on the evidence page."""
-    topic, *_ = measure.replace("probes.availability", "uptime").split(".")
+    topic, *_ = measure.replace("probes.availability", "uptime").removeprefix("software.").split(".")
     names = (topic, *(f"{topic}-{number}" for number in range(2, len(taken) + 2)))
     return next(name for name in names if name not in taken)
 

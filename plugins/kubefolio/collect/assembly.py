@@ -26,6 +26,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.gaps import pick
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS
+from kubefolio.facts.problems import is_failure
 from kubefolio.model.zones import has_only_git
 from kubefolio.privacy.redact import Redactor
 from kubefolio.support.problems import Problem, ReportProblems, Severity, ignore
@@ -116,9 +117,13 @@ def _list_facts_with_names(readings: Sequence[ClusterReading]) -> tuple[FactSet,
 
 def _redact(reading: ClusterReading, redactor: Redactor) -> ClusterReading:
     """Return a reading with only the facts that pages may show, and those redacted."""
-    cluster = replace(reading.cluster, facts=redactor.redact(reading.cluster.facts))
-    fallback = redactor.redact(reading.fallback) if reading.fallback else None
-    return ClusterReading(cluster, fallback)
+    facts, census = redactor.redact_and_count(reading.cluster.facts)
+    fallback = None
+    if reading.fallback:
+        fallback, earlier_census = redactor.redact_and_count(reading.fallback)
+        if is_failure(facts.pods.value):  # the snapshot's pods will stand in
+            census = earlier_census
+    return ClusterReading(replace(reading.cluster, facts=facts, census=census), fallback)
 
 
 def _complete(reading: ClusterReading, report: ReportProblems) -> Cluster:

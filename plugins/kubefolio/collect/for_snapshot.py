@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
+import msgspec
+
+from kubefolio.collect.claimed_software import keep_claimed
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.kind_counts import keep_counts, list_withheld_counts
 from kubefolio.facts.factset import FactSet
@@ -19,18 +22,19 @@ from kubefolio.support.problems import Problem, ReportProblems, Severity
 def prepare_for_snapshot(
     edition: Edition, as_read: FactSet, used_counts: Collection[str], report: ReportProblems
 ) -> Edition:
-    """Return the public edition of one cluster, with only those counts of named kinds that the site uses.
+    """Return the public edition of one cluster, with only those counts of kinds and software that the site uses.
 
     `as_read` has the cluster's facts before they were redacted.
 
     Raises:
-        PublishError: the facts still have a name that the owner hasn't approved.
+        PublishError: the facts still have a name that the owner hasn't approved, or a claim names hidden software.
     """
     assert edition.names  # noqa: S101  # it's public
     (cluster,) = edition.clusters
     for text in list_withheld_counts(as_read, cluster.facts, used_counts):
         report([Problem(Severity.ADVICE, text)])
     facts = keep_counts(cluster.facts, used_counts)
+    facts = msgspec.structs.replace(facts, census=keep_claimed(edition, cluster, used_counts))
     refuse_unapproved(facts, edition.names)
     return replace(edition, clusters=(replace(cluster, facts=facts),))
 

@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from kubefolio.facts.base import Missing, Reading
+from kubefolio.facts.census import Census
 from kubefolio.facts.factset import KUBERNETES, FactSet, cluster_of, readings
 from kubefolio.facts.named_kinds import lose_kinds
 from kubefolio.facts.past.history import NO_HISTORY, History, State
@@ -33,6 +34,8 @@ class Cluster:
     """Whether this build read the real name of every application, and so can tell that a name is wrong."""
     collected_history: str = ""
     """The text of the history that came in a collector's encrypted snapshot."""
+    census: Census | None = None
+    """Its software before redaction, also what's hidden, and so apart from the facts. None in the private edition."""
 
 
 Fleet = tuple[Cluster, ...]

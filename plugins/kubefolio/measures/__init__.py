@@ -78,4 +78,4 @@ def measure_all(facts: FactSet, catalogue: Catalogue = CATALOGUE, past: History 
 
 def measure_on_demand(facts: FactSet, catalogue: Catalogue, past: History) -> Mapping[str, Measurement]:
     """Return the same as `measure_all`, but take each measurement when it's first asked for."""
-    return OnDemand(catalogue.list_measures(past), facts, catalogue.refer, catalogue.kinds)
+    return OnDemand(catalogue.list_measures(past), facts, catalogue.refer, catalogue.kinds, catalogue.census)

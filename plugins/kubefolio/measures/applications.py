@@ -11,6 +11,7 @@ from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, seen
 from kubefolio.facts.traffic import TRAFFIC
 from kubefolio.measures.base import Measure, Measurement, Value, Windowed
 from kubefolio.measures.named_kinds import explain_unknown_count
+from kubefolio.measures.software import explain_unknown_software
 from kubefolio.model.applications import Application
 from kubefolio.model.lookup import index_listed, spell_out
 from kubefolio.model.verdict import NotKnown
@@ -96,6 +97,8 @@ def _as_message(text: str) -> Message:
 
 def explain_unknown(name: str, measured: Collection[str]) -> str:
     """Return an error text for a name that isn't a measure's."""
+    if about_software := explain_unknown_software(name, measured):
+        return about_software
     parts = parse_measure_name(name)
     id_ = str(parts._replace(application=""))
     suffix = f"@{parts.application}" if parts.application else ""

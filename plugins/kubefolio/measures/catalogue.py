@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import field, replace
 from functools import cached_property, partial
 
+from kubefolio.facts.census import Census
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.merge import seen
 from kubefolio.facts.metrics import Query
@@ -65,6 +66,8 @@ class Catalogue:
     """Returns the public name of an application that the owner mentions."""
     kinds: tuple[str, ...] = ()
     """The full names in the option `kinds`. They have measures even if a snapshot lacks their counts."""
+    census: Census | None = field(default=None, compare=False)
+    """The cluster's software, as it was counted before redaction."""
 
     @cached_property
     def by_id(self) -> dict[str, Query]:

@@ -31,7 +31,11 @@ SYSTEMS = {
     "Raspbian": r"Raspbian GNU/Linux (?P<version>\d+)",
 }
 """For each operating system, a pattern for the `osImage` that its nodes report."""
-RUNTIMES = {"containerd": "containerd", "CRI-O": "cri-o", "Docker Engine": "docker"}
+RUNTIMES = {
+    "containerd": r"containerd://(?P<version>.+)",
+    "CRI-O": r"cri-o://(?P<version>.+)",
+    "Docker Engine": r"docker://(?P<version>.+)",
+}
 MANAGED = {
     "Amazon EKS": r"v(?P<version>\S+-eks-\w+)|eks\.amazonaws\.com/nodegroup",
     "Google Kubernetes Engine": r"v(?P<version>\S+-gke\.\d+)|cloud\.google\.com/gke-nodepool",
@@ -98,7 +102,6 @@ def platform(facts: FactSet) -> Platform:
     nodes = seen(facts.nodes)
     distribution = _find_distribution(facts)
     network = NetworkPlugin(facts)
-    runtimes = {name: rf"{scheme}://(?P<version>.+)" for name, scheme in RUNTIMES.items()}
     has_control_plane = any(node.is_control_plane for node in nodes)
     return Platform(
         distribution=distribution,
@@ -106,9 +109,19 @@ def platform(facts: FactSet) -> Platform:
         is_managed=bool(distribution and distribution.name in MANAGED and not has_control_plane),
         network=network.name,
         enforces_policies=network.enforces_policies,
-        runtimes=tuple(_match_nodes(nodes, runtimes, lambda node: (node.container_runtime,))),
+        runtimes=tuple(_match_nodes(nodes, RUNTIMES, lambda node: (node.container_runtime,))),
         systems=tuple(_match_nodes(nodes, SYSTEMS, lambda node: (node.os_image,))),
     )
+
+
+def list_reported(node: Node) -> list[str]:
+    """Return the names of a node's distribution, container runtime and operating system, as far as they're known."""
+    reported = (
+        *_match_nodes([node], DISTRIBUTIONS, _marks),
+        *_match_nodes([node], RUNTIMES, lambda node: (node.container_runtime,)),
+        *_match_nodes([node], SYSTEMS, lambda node: (node.os_image,)),
+    )
+    return [software.name for software in reported]
 
 
 def _find_distribution(facts: FactSet) -> Reported | None:

@@ -153,7 +153,7 @@ def measure_site(setup: Setup, edition: Edition, read_at: datetime | None) -> Me
     with use_language(setup.site.language):
         by_cluster = {}
         for cluster in edition.clusters:
-            of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer)
+            of_cluster = replace(catalogue, refer=edition.spellers[cluster.name].refer, census=cluster.census)
             if cluster.name:
                 of_cluster = replace(of_cluster, kinds=_list_kinds(setup.project.settings, cluster.name))
             by_cluster[cluster.name] = measure_on_demand(cluster.facts, of_cluster, cluster.past)

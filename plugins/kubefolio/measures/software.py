@@ -1,0 +1,126 @@
+"""The measures behind the claims `runs` and `does_not_run`: `software.cilium.ready` and `software.kube-proxy.total`.
+
+They differ so that a failure improves neither claim: a pod that crashes isn't ready, but it's there. Like the measures
+of one application, they aren't listed, and are found by their name.
+"""
+
+import re
+from collections.abc import Collection
+from functools import partial
+
+from kubefolio.facts.base import Missing, NotReadError
+from kubefolio.facts.census import Census, Instances
+from kubefolio.facts.factset import FactSet
+from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
+from kubefolio.facts.measure_name import parse_measure_name
+from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
+from kubefolio.facts.software import read_rows
+from kubefolio.measures.base import Measure, Value
+from kubefolio.model.census import explain_unseen, read_census
+from kubefolio.model.software import software_catalogue
+from kubefolio.model.technologies import Technology, find_technology, spell_as_id
+from kubefolio.support.language import Message
+from kubefolio.support.spelling import suggest
+
+_ID = re.compile(r"software\.(?P<words>[^.]*)\.(?P<count>ready|total)")
+ONLY_HIDDEN = Missing("it isn't public", "undecidable")
+NOT_SAVED = Missing("the snapshot was saved without this claim. Save it again: kubefolio snapshot", "not-recorded")
+_NAMESAKE = Missing("something is named after it, but its image isn't recognised as that", "undecidable")
+
+
+def name_ready(words: str) -> str:
+    """Return the measure of the ready instances of the software that the owner names, perhaps after `CLUSTER/`."""
+    return _name_measure(words, "ready")
+
+
+def name_total(words: str) -> str:
+    """Return the measure of all instances of that software."""
+    return _name_measure(words, "total")
+
+
+def _name_measure(words: str, count: str) -> str:
+    cluster = re.match(r"(?:[a-z0-9-]+/)?", words)
+    prefix = cluster[0] if cluster else ""
+    return f"{prefix}software.{spell_as_id(words.removeprefix(prefix))}.{count}"
+
+
+def find_counted_technology(id_: str, facts: FactSet) -> Technology | None:
+    """Return the technology that the measure with this ID counts; None for any other ID."""
+    parts = _ID.fullmatch(id_)
+    technology = find_technology(parts["words"], software_catalogue(facts)) if parts else None
+    if parts and technology and (parts["count"] == "ready" or technology.is_platform):
+        return technology
+    return None
+
+
+def build_measure(id_: str, technology: Technology, census: Census | None) -> Measure:
+    """Return the measure with this ID. `census` is from before redaction, if there was one."""
+    name = technology.name
+    if id_.endswith(".ready"):
+        title = Message("Ready instances of {software}", software=name)
+        definition = Message("The ready pods or nodes that run {software}. A CronJob counts as one.", software=name)
+        return Measure(id_, title, definition, partial(_count_ready, technology, census))
+    title = Message("Instances of {software}", software=name)
+    definition = Message(
+        "The pods or nodes that run {software} or are meant to, ready or not. A CronJob counts as one.", software=name
+    )
+    return Measure(id_, title, definition, partial(_count_all, technology, census))
+
+
+def _count_ready(technology: Technology, census: Census | None, facts: FactSet) -> Value:
+    instances = _find_instances(technology, census, facts)
+    if not instances.ready:
+        _check_look(technology, facts)
+    return instances.ready
+
+
+def _count_all(technology: Technology, census: Census | None, facts: FactSet) -> Value:
+    return _find_instances(technology, census, facts).total
+
+
+def _find_instances(technology: Technology, census: Census | None, facts: FactSet) -> Instances:
+    """Return a technology's instances. Raise NotReadError if none was found, and that doesn't prove there is none."""
+    # This notes the sources and their age, which a census from before redaction doesn't have.
+    seen(*pick(facts, ("pods", *WORKLOAD_FIELDS) if technology.software else ("nodes",)))
+    recorded = census.find(technology.id) if census else None
+    instances = recorded or read_census(facts).find(technology.id) or Instances(technology.id)
+    if instances.is_hidden:
+        raise NotReadError(ONLY_HIDDEN)
+    if instances.total:
+        return instances
+    _check_look(technology, facts)
+    if facts.edition == "public" and not (recorded or (census and census.is_complete)):
+        raise NotReadError(NOT_SAVED)
+    if reason := (_NAMESAKE if instances.is_in_doubt else explain_unseen(facts, technology)):
+        raise NotReadError(reason)
+    return instances
+
+
+def _check_look(technology: Technology, facts: FactSet) -> None:
+    """Raise NotReadError unless all was read that could run a technology. The nodes also tell the distribution."""
+    _ = facts.nodes.known
+    check_complete(facts.nodes)
+    if technology.software:
+        _ = facts.pods.known
+        check_complete(facts.pods)
+        # A dump has no trace of a kind without objects, and the pods show what any workload runs.
+        if reason := find_gap(*pick(facts, WORKLOAD_FIELDS), tolerate={"not-dumped", *NEWER_KINDS}):
+            raise NotReadError(reason)
+
+
+def explain_unknown_software(name: str, measured: Collection[str]) -> str:
+    """Return an error text for an unknown measure that is about software; else nothing."""
+    cluster, id_, _ = parse_measure_name(name)
+    parts = _ID.fullmatch(id_)
+    if not parts:
+        return ""
+    words = parts["words"]
+    clusters = sorted({parse_measure_name(other).cluster for other in measured} - {""})
+    if clusters and cluster not in clusters:
+        return f"'{words[:80]}' needs one of your clusters, as in {clusters[0]}/{words[:80]}"
+    prefix = f"{cluster}/" if cluster else ""
+    if cluster and not clusters:
+        return f"this site has only one cluster. Remove '{prefix}'"
+    if name_ready(f"{prefix}{words}") in measured:
+        return f"'does_not_run' is only for the platform's software, since any image may have {words}. Use 'stated'"
+    return suggest("software", words, (software.id for software in read_rows()))
