@@ -5,6 +5,7 @@ import pytest
 from benchmarks.facts import read_objects
 from kubefolio.claims.find_results import _MEASURES, find_rows
 from kubefolio.cli.advice.scraping import advise_on_value
+from kubefolio.cli.claim_edits import plan_links
 from kubefolio.facts.metrics import NO_SERIES
 from kubefolio.measures import MEASURES, Measurement, measure_all
 from tests.claims.test_suggest import answer
@@ -38,7 +39,9 @@ HEAD = "| Métrica | Objetivo | Actual |\n|--|--|--|\n"
         ("Monitoring", "Prometheus query time", "prometheus.query_time"),
         ("Prometheus", "Data completeness", ""),
         ("MySQL", "RPO", ""),
-        ("Kubernetes", "Uptime", ""),
+        ("Kubernetes", "Uptime", "api.availability.30d"),
+        ("Kubernetes", "Cluster uptime", "api.availability.30d"),
+        ("Kubernetes", "Node uptime", ""),
         ("Kubernetes", "API uptime", "api.availability.30d"),
         ("Redis on Kubernetes", "Uptime", ""),
         ("Mi blog", "Disponibilidad", "probes.availability.30d"),
@@ -46,11 +49,13 @@ HEAD = "| Métrica | Objetivo | Actual |\n|--|--|--|\n"
         ("Chat", "Response time (p95)", ""),
         ("Asistente con RAG", "Avg Response Time", ""),
         ("DORA", "MTTR", ""),
-        ("DORA", "Change Failure Rate", ""),
+        ("DORA", "Change Failure Rate", "delivery.failure_rate"),
+        ("DORA", "Failure rate", ""),
         ("DORA", "Recovery time", "delivery.recovery_time"),
         ("Alerts", "MTTR", ""),
         ("Seguridad", "Amenazas bloqueadas al día", ""),
-        ("Seguridad", "mTLS Coverage", ""),
+        ("Seguridad", "mTLS Coverage", "mesh.mutual_tls"),
+        ("Seguridad", "TLS coverage", ""),
         ("Seguridad", "Namespaces con mTLS", ""),
     ],
 )
@@ -58,6 +63,29 @@ def test_a_row_gets_the_measure_that_fits_its_title_and_its_page(page, title, me
     (row,) = find_rows(f"# {page}\n\n{HEAD}| {title} | < 1 | 2 |\n", "docs/a.md")
 
     assert (row.place.line, row.measure) == (5, measure)
+
+
+@pytest.mark.parametrize(
+    ("head", "title", "expected"),
+    [
+        ("| Metric | Target | Actual |\n|--|--|--|\n", "**Uptime**", "**Kubernetes API uptime**"),
+        ("| Metric | Target | Actual |\n|--|--|--|\n", "mTLS Coverage", "mTLS in the mesh"),
+        (HEAD, "Uptime", "Disponibilidad de la API"),
+        (HEAD, "mTLS Coverage", "mTLS dentro de la malla"),
+        (HEAD, "API uptime", "API uptime"),
+        (HEAD, "Change Failure Rate", "Change Failure Rate"),
+    ],
+)
+def test_a_title_that_says_more_than_its_measure_is_narrowed_with_the_link(tmp_path, head, title, expected):
+    text = f"# Kubernetes\n\n{head}| {title} | > 99 % | 100 % |\n"
+    (tmp_path / "a.md").write_text(text, "utf-8")
+    (row,) = find_rows(text, "docs/a.md")
+    (retitled,) = find_rows(text.replace(title, expected), "docs/a.md")
+
+    plan_links(tmp_path / "a.md", text, (), [row]).save()
+
+    assert (tmp_path / "a.md").read_text("utf-8").endswith(f"| {expected} | > 99 % | [100 %](result:{row.measure}) |\n")
+    assert (retitled.measure, retitled.new_title) == (row.measure, "")
 
 
 def test_every_offered_measure_exists():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import PurePosixPath
 
 from kubefolio.claims.context import NO_MEASURE, find_titles, has_words
@@ -27,6 +27,7 @@ _VALUE = r"^(actual|current|value|results?|measured|achieved|today|now|after|val
 _POSTGRES = r"postgres\w*|cnpg|cloudnative-?pg"
 _METRICS = r"prometheus|observab\w+|monitori\w+"
 _UPTIME = r"^(uptime|availability|disponibilidad)$"
+_CLUSTER_UPTIME = r"cluster (uptime|availability)|(uptime|disponibilidad) del cl[uú]ster"
 _QUERY_TIME = r"query (performance|time|latency)|(rendimiento|tiempo) de (las )?consultas?"
 _MEAN = r"((mean|average|avg) )?"
 _RESPONSE_TIME = rf"{_MEAN}response time|tiempo ((pro)?medio )?de respuesta"
@@ -47,10 +48,13 @@ _MEASURES = (
     (r"(kubernetes )?api (uptime|availability)|disponibilidad de la api", CLUSTER, "api.availability.30d"),
     (rf"{_UPTIME}|(database|{_POSTGRES}) (uptime|availability)", _POSTGRES, "databases.availability"),
     (_UPTIME, OTHER_SYSTEM, NO_MEASURE),
-    (_UPTIME, CLUSTER, NO_MEASURE),  # a cluster is more than its API
+    (rf"{_UPTIME}|{_CLUSTER_UPTIME}", CLUSTER, "api.availability.30d"),
     (_UPTIME, "", "probes.availability.30d"),
     (r"deploy(ment)? frequency|frecuencia de despliegues?", "", "delivery.deployments"),
     (r"lead time( for changes)?|tiempo de entrega", "", "delivery.lead_time"),
+    (r"change failure( rate)?|(fallos|errores) (de|en) (los )?cambios", "", "delivery.failure_rate"),
+    (r"(mtls|mutual tls) coverage|cobertura (de )?mtls", "", "mesh.mutual_tls"),
+    (r"mtls (connections )?in(to)? the mesh|mtls (dentro )?de la malla", "", "mesh.mutual_tls"),
     (r"^(recovery time|tiempo de recuperación)$", r"dora|lead time|change failure", "delivery.recovery_time"),
     (rf"{_MEAN}pod start-?(up)?|(arranque|inicio) de (los )?pods?", "", "pods.startup_time"),
     (rf"{_MEAN}(storage|volume) latency|latencia del? (almacenamiento|volumen)", "", "storage.latency"),
@@ -59,8 +63,15 @@ _MEASURES = (
 )
 """Words in a row's title, words in the titles around it, and the measure. The first match counts.
 
-A measure that says less than a row isn't here: one restore is no RTO, our median is no MTTR, and our rate of
-failed changes lacks rollbacks.
+A measure that says less than a row isn't here: one restore is no RTO, and our median is no MTTR.
+"""
+_NARROWER = {
+    "api.availability.30d": ("api", "Kubernetes API uptime", "Disponibilidad de la API"),
+    "mesh.mutual_tls": ("mesh|malla", "mTLS in the mesh", "mTLS dentro de la malla"),
+}
+"""A measure → a word that a row's title needs for it, and else a title that has it, in English and in Spanish.
+
+A cluster is more than its API, and a mesh may have a single pod.
 """
 _NEUTRAL = frozenset(("rate", "time", "tasa", "tiempo", "de", "ms", "s", "min", "h"))
 """Words that don't change what a title means."""
@@ -84,6 +95,9 @@ class TypedRow:
     """Those in its title and in the table's headings."""
     subjects: tuple[str, ...] = ()
     """The words of its title, of the titles above it and of the file's name. One may be an application's name."""
+    new_title: str = ""
+    """What replaces a title that says more than the measure; empty if the title can stay."""
+    title_cell: Cell = Cell("", 0)
 
     @property
     def link(self) -> str:
@@ -116,7 +130,8 @@ def find_rows(text: str, file: str) -> Iterator[TypedRow]:
                 units = find_units(title, table.headings[target_column or 0], table.headings[value_column])
                 subjects = _list_words(f"{title} {headings}")
                 new_target = _compare_period(measure, target.text)
-                yield TypedRow(place, title, value, target, measure, new_target, units, subjects)
+                new_title = _narrow_title(title, measure, table.headings)
+                yield TypedRow(place, title, value, target, measure, new_target, units, subjects, new_title, row[0])
 
 
 def _list_words(text: str) -> tuple[str, ...]:
@@ -136,6 +151,16 @@ def _choose_measure(title: str, context: str, headings: str) -> str:
             applications = _list_words(headings) if measure.startswith("traffic.") else ()
             return measure if others.issubset(applications) else NO_MEASURE
     return NO_MEASURE
+
+
+def _narrow_title(title: str, measure: str, headings: Sequence[str]) -> str:
+    """Return a title that says no more than the measure, in the table's language; empty if the row's own doesn't."""
+    if measure not in _NARROWER:
+        return ""
+    needed, english, spanish = _NARROWER[measure]
+    if has_words(needed, title):
+        return ""
+    return spanish if has_words("objetivo|meta", " ".join(headings)) else english
 
 
 def _compare_period(measure: str, target: str) -> str:

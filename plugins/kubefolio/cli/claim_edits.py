@@ -10,7 +10,7 @@ import yaml
 from kubefolio.authoring.written import read_written
 from kubefolio.claims.find import Found
 from kubefolio.claims.find_results import TypedRow
-from kubefolio.claims.ledger import Claim, parse_ledger
+from kubefolio.claims.ledger import Claim, parse_ledger, spell_check
 from kubefolio.cli.setup.writers.join import Edit, yaml_file
 from kubefolio.support import bounded_yaml
 from kubefolio.support.errors import LedgerError
@@ -33,7 +33,7 @@ def plan_claims(file: Path, claims: Sequence[Claim]) -> Edit:
 
 
 def _to_entry(claim: Claim) -> dict[str, str]:
-    entry = {"id": claim.id, "says": claim.says, "measure": claim.measure, "expect": claim.expect}
+    entry = {"id": claim.id, "says": claim.says, **spell_check(claim.measure, claim.expect)}
     if claim.severity == "warn":
         entry["severity"] = claim.severity
     return entry
@@ -48,6 +48,9 @@ def plan_links(page: Path, text: str, numbers: Iterable[Found], rows: Iterable[T
         changes[row.value.span] = row.link
         if row.new_target:
             changes[row.target.span] = row.new_target
+        if row.new_title:
+            old = row.title_cell.text
+            changes[row.title_cell.span] = old.replace(row.title, row.new_title) if row.title in old else row.new_title
     for (start, end), words in sorted(changes.items(), reverse=True):  # from the end, so that the other positions stay
         text = f"{text[:start]}{words}{text[end:]}"
     return Edit.keeping_form(page, text)
