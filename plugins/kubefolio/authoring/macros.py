@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -31,6 +31,7 @@ from kubefolio.rendering.macros.variables import wrap_facts
 from kubefolio.rendering.markdown_extension import Prose, find
 from kubefolio.rendering.pages.base import File
 from kubefolio.rendering.portfolio.blocks import Portfolio
+from kubefolio.rendering.portfolio.skills import list_unmatched
 from kubefolio.support.errors import KubefolioError, PageError
 from kubefolio.support.language import use_language
 from kubefolio.support.owner_file import read_duration
@@ -45,6 +46,7 @@ _EITHER_WAY = (
 class BuildSoFar(Protocol):
     """The results of a build so far. Engines ask for macros before they have the pages, so each looks here later."""
 
+    policy: Policy
     measured: MeasuredSite
     places: Places
     """Where the generated pages are."""
@@ -166,9 +168,19 @@ def _render_block(build: BuildSoFar, name: str, options: dict[str, Any], page: s
     view = options.pop("view", "")
     applications = options.pop("applications", ())
     html = _draw(build, portfolio, view, applications, page) if name == "diagram" else portfolio.block(name, page)
+    if name == "skills" and build.policy.is_serving:  # a skill such as Python is no mistake, so a build says nothing
+        build.prose.advice += _name_unmatched_skills(build, path)
     for option in options:  # any that's left is unknown
         raise PageError(f"it has no option '{option}'. Remove that")
     return html
+
+
+def _name_unmatched_skills(build: BuildSoFar, path: str) -> Iterator[Problem]:
+    """Yield a line that names a page's technologies of which the cluster shows nothing."""
+    written = build.portfolio.find_front(path).get("skills")
+    if unmatched := dict.fromkeys(list_unmatched(build.portfolio.page_data, written)):
+        text = f"these skills match nothing in the cluster, so they get no version or link: {', '.join(unmatched)}"
+        yield Problem(Severity.ADVICE, text, f"docs/{build.links.names.mask_path(path)}", cause="tidy-up")
 
 
 def _draw(build: BuildSoFar, portfolio: Portfolio, view: str, applications: str | Iterable[str], page: str) -> Markup:

@@ -1,15 +1,17 @@
 """Skills and learning outcomes from a page's front matter, each with what the cluster shows of it."""
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
 
 import msgspec
 
-from kubefolio.facts.merge import seen
-from kubefolio.model.software import our_software, plain
-from kubefolio.rendering.components.links import relative
+from kubefolio.facts.base import Missing
+from kubefolio.model.applications import Application
+from kubefolio.model.software import plain, software_catalogue
+from kubefolio.model.stack import KUBERNETES
+from kubefolio.model.technologies import Technology, find_technology, spell_as_id
+from kubefolio.rendering.components.links import ARCHITECTURE, relative
 from kubefolio.rendering.components.verdict import render_measure
-from kubefolio.rendering.pages.base import PageData
+from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from kubefolio.rendering.portfolio.projects import UNPUBLISHED, FindPage, PageLink
 from kubefolio.rendering.portfolio.track_record import describe_dates
 from kubefolio.support.conversion import convert
@@ -69,9 +71,19 @@ def list_skills(page_data: PageData, written: object, page: str, find_page: Find
     """Yield the `skills` of the page at this URL, with the version in which each technology runs."""
     dates = describe_dates(page_data)
     for skill in _parse(written, "skills", tuple[Skill, ...]):
-        technologies = (_find_technology(page_data, name, page) for name in skill.technologies)
-        evidence = tuple(replace(each, dates=dates.get(_identify(each.name), "")) for each in technologies)
+        evidence = tuple(_find_evidence(page_data, words, page, dates) for words in skill.technologies)
         yield SkillEntry(skill.domain, skill.text, evidence, _link_pages(skill.pages, page, find_page), skill.level)
+
+
+def list_unmatched(page_data: PageData, written: object) -> Iterator[str]:
+    """Yield the technologies in a page's `skills` that get no version, link or dates; none if the cluster is unread."""
+    if isinstance(page_data.applications, Missing):
+        return
+    dates = describe_dates(page_data)
+    for skill in _parse(written, "skills", tuple[Skill, ...]):
+        for words in skill.technologies:
+            if _find_evidence(page_data, words, "", dates) == Evidence(words):
+                yield words
 
 
 def list_outcomes(page_data: PageData, written: object, page: str, find_page: FindPage) -> Iterator[SkillEntry]:
@@ -86,30 +98,40 @@ def _parse[T](written: object, key: str, kind: type[T]) -> T:
         return convert(written or (), kind, name=key)
 
 
-def _normalise(technology: str) -> str:
-    """Return a technology's plain name; a remark in brackets, as in `Cilium (eBPF)`, isn't part of it."""
-    return plain(technology.partition("(")[0].strip())
-
-
-def _identify(technology: str) -> str:
-    """Return a technology's ID in the software catalogue; empty if it isn't there."""
-    software = our_software().by_name.get(_normalise(technology))
-    return software.id if software else ""
-
-
-def _find_technology(page_data: PageData, name: str, page: str) -> Evidence:
-    """Return what runs under this name."""
-    wanted = _normalise(name)
-    if wanted == "kubernetes":
-        return Evidence(name, ", ".join(version.git_version for version in seen(page_data.facts.version)))
-    if wanted == "helm" and (count := sum(bool(application.charts) for application in page_data.conditions)):
-        return Evidence(name, trn("{count} application", "{count} applications", count))
-    versions = {plain(part.name): part.version for part in page_data.stack}
+def _find_evidence(page_data: PageData, words: str, page: str, dates: Mapping[str, str]) -> Evidence:
+    """Return what the cluster shows of a technology. `dates` says when software was in Git, by its ID."""
+    name = plain(spell_as_id(words))
+    if name == "helm" and (count := sum(bool(application.charts) for application in page_data.conditions)):
+        return Evidence(words, trn("{count} application", "{count} applications", count))
+    technology = find_technology(words, software_catalogue(page_data.facts))
+    version = _find_version(page_data, technology) if technology else ""
+    in_git = dates.get(technology.id, "") if technology else ""
     for application, address in page_data.application_pages.items():
-        software = application.software
-        if wanted in map(plain, application.names) or (software and wanted == plain(software.name)):
-            return Evidence(name, versions.get(wanted) or application.version, relative(page, address))
-    return Evidence(name, versions.get(wanted, ""))
+        if _is_meant(application, technology, name):
+            return Evidence(words, version or application.version, relative(page, address), in_git)
+    link = ""
+    if version and page_data.site.places.has(ARCHITECTURE):
+        link = relative(page, f"{page_data.root}{ARCHITECTURE}")
+    return Evidence(words, version, link, in_git)
+
+
+def _find_version(page_data: PageData, technology: Technology) -> str:
+    if technology.name == KUBERNETES:
+        version = find_kubernetes_version(page_data).value
+        return version if isinstance(version, str) else ""
+    for part in page_data.stack:
+        if (part.software.id if part.software else spell_as_id(part.name)) == technology.id:
+            return part.version
+    return ""
+
+
+def _is_meant(application: Application, technology: Technology | None, name: str) -> bool:
+    """Return whether an application runs a technology. Its name only counts if the catalogue doesn't know the words."""
+    software = application.software
+    if technology:
+        return software is not None and software.id == technology.id
+    names = (*application.names, software.name) if software else application.names
+    return bool(name) and name in map(plain, names)
 
 
 def _find_measure(page_data: PageData, name: str, page: str) -> Evidence:
