@@ -14,7 +14,7 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.fleet import Cluster, Fleet
 from kubefolio.facts.problems import sum_up_problems
 from kubefolio.facts.software import Software
-from kubefolio.measures import Catalogue
+from kubefolio.measures import Catalogue, Measure
 from kubefolio.measures.standard.score import Scorer
 from kubefolio.privacy.aliases import (
     is_hidden,
@@ -22,6 +22,7 @@ from kubefolio.privacy.aliases import (
 from kubefolio.privacy.already_public import AlreadyPublic
 from kubefolio.privacy.applications.spellings import Speller
 from kubefolio.privacy.decisions import Decisions
+from kubefolio.privacy.expressions import PublicExpressions
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue, ScanNames
 from kubefolio.privacy.names import Names
@@ -138,7 +139,9 @@ class Edition:
     def adapt(self, catalogue: Catalogue) -> Catalogue:
         """Return the catalogue with this edition's names of applications, and a label that fits its probes."""
         catalogue = catalogue.labelled_for([cluster.facts for cluster in self.clusters])
-        catalogue = replace(catalogue, refer=self.spellers[self.clusters[0].name].refer)
+        catalogue = replace(catalogue, refer=self.spellers[self.clusters[0].name].refer, census=self.clusters[0].census)
+        if self.names and any(measure.expression for measure in catalogue.own_measures):
+            catalogue = replace(catalogue, own_measures=tuple(self._withhold_expressions(catalogue, self.names)))
         standard = catalogue.scorer.standard
         if not standard.exemptions:
             return catalogue
@@ -147,6 +150,12 @@ class Edition:
             for exemption in standard.exemptions
         )
         return replace(catalogue, scorer=Scorer(replace(standard, exemptions=exemptions)))
+
+    def _withhold_expressions(self, catalogue: Catalogue, names: Names) -> Iterator[Measure]:
+        """Yield the owner's measures, without the expressions that have something private."""
+        public = PublicExpressions((cluster.facts for cluster in self.clusters), names, self.known_values)
+        for measure in catalogue.own_measures:
+            yield measure if public.allows(measure.expression) else replace(measure, expression="")
 
     def _spell_patterns(self, patterns: Iterable[str]) -> Iterator[str]:
         """Yield the applications that an exemption from a check names, as this edition spells them.

@@ -24,6 +24,7 @@ from kubefolio.rendering.components.tone import MarkedState
 from kubefolio.rendering.components.verdict import anchor, format_target, is_unavailable, list_sources, word_verdict
 from kubefolio.rendering.last_miss import describe_last_miss
 from kubefolio.rendering.pages.base import File, Page, PageData, list_as_json
+from kubefolio.rendering.pages.measures.view import read_promql
 from kubefolio.rendering.pages.parts import Link
 from kubefolio.rendering.result_days import read_days
 from kubefolio.support.frozen import frozen
@@ -54,6 +55,8 @@ class ClaimProof:
     """On how many days a result reached its target."""
     last_miss: str = ""
     """What it showed before its data disappeared, if that was off target."""
+    expression: str = ""
+    """The PromQL or JMESPath of an owner's measure, since nothing checks the owner's description of it."""
 
 
 @frozen
@@ -148,7 +151,15 @@ def _prove_measure(page_data: PageData, taken: Measurement) -> ClaimProof:
         how=_explain(taken),
         source="" if is_unavailable(taken.value) else list_sources(taken),
         trend=page_data.trends.find(taken),
+        expression=_find_expression(page_data, taken),
     )
+
+
+def _find_expression(page_data: PageData, taken: Measurement) -> str:
+    """Return how the owner computes a value. An expression without a value may ask for a name that's private."""
+    if not taken.measure.is_owners or isinstance(taken.value, Missing):
+        return ""
+    return taken.measure.expression or read_promql(page_data, taken.measure.query)
 
 
 def _explain(taken: Measurement) -> str:
