@@ -103,6 +103,21 @@ def test_the_map_counts_shared_storage_once_in_both_editions(case, is_from_git, 
     assert read_map(facts) == read_map(decode_snapshot(snapshot), PageOptions()) == [f"{total} TiB"]
 
 
+@pytest.mark.parametrize("chart", ["app-template", "player"])
+def test_volumes_in_the_values_of_a_chart_are_compared_too(chart, tmp_path):
+    applications = []
+    for name in NAMES:
+        claim, volume = list_storage(name, nfs("/tank"), 12)
+        raw = {"disk": {"forceRename": volume["metadata"]["name"], "manifest": volume | {"metadata": {}}}}
+        values = {"rawResources": raw} if chart == "app-template" else {"extraObjects": [volume]}
+        values["extraDeploy"] = [claim]
+        source = {"repoURL": "https://charts.example.org", "chart": chart, "helm": {"valuesObject": values}}
+        spec = {"source": source, "destination": {"namespace": name}}
+        applications.append([thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec)])
+    (total,) = read_map(read_applications(applications, tmp_path))
+    assert total.endswith("12 TiB")
+
+
 @pytest.mark.parametrize("way", ["class", "no class", "claimRef"])
 def test_a_claim_in_git_finds_its_volume_without_naming_it(way, tmp_path):
     applications = []

@@ -13,13 +13,15 @@ from kubefolio.facts.quantity import parse_quantity
 from kubefolio.facts.rendered import OBJECT_FIELDS, UNKNOWN_REPLICAS, CustomManifest, Rendered
 from kubefolio.facts.security import SecretStore
 from kubefolio.facts.storage import VolumeClaim
-from kubefolio.facts.values import mapping, mappings, text
+from kubefolio.facts.values import mapping, mappings, nested, text
 from kubefolio.facts.workloads import Workload
 from kubefolio.integrations import INTEGRATIONS, KINDS, Kind
 from kubefolio.integrations.kubernetes.own_pods import add_pod_details
 from kubefolio.integrations.shared.manifest import parse_manifest
 from kubefolio.sources.gitops.describe import volumes
+from kubefolio.sources.gitops.describe.guesses import app_template
 from kubefolio.sources.gitops.describe.network import ReleaseName
+from kubefolio.sources.gitops.files.documents import is_object
 from kubefolio.sources.gitops.files.repository import Obj, RenderedFolder
 from kubefolio.sources.gitops.follow.clusters import SECRET_TYPE
 from kubefolio.sources.gitops.render.known_charts import as_release, find_chart
@@ -51,11 +53,15 @@ def read_rendered(build: RenderedFolder, place: ReleaseName) -> Rendered:
     for obj, namespace in (*_list_embedded_stores(build, place), *_list_backup_stores(build, place)):
         kind = _KINDS[obj.group, obj.kind]
         facts[kind.field].append(_parse(kind, obj, namespace, is_autoscaled=False))
+    embedded = list(_list_embedded_volumes(build))
+    for obj in embedded:
+        with suppress(ValueError):
+            facts["volumes"].append(_parse(_KINDS["", obj.kind], obj, "", is_autoscaled=False))
     unrendered = sum(not chart.is_definitions for chart in build.unrendered)  # CRDs don't count
     # Kustomize adds a hash to the names of the ConfigMaps and Secrets that it generates.
     hashed = tuple((text(obj.kind), text(place.of(obj).namespace), text(obj.name)) for obj in objects if obj.is_hashed)
     parsed = {field: tuple(of_kind) for field, of_kind in facts.items()}
-    return Rendered(tuple(files), unrendered, hashed, tuple(_list_claim_refs(objects)), **parsed)
+    return Rendered(tuple(files), unrendered, hashed, tuple(_list_claim_refs(objects + embedded)), **parsed)
 
 
 def list_custom(
@@ -73,6 +79,16 @@ def _list_claim_refs(objects: list[Obj]) -> Iterator[tuple[Untrusted, Untrusted,
     for obj in objects:
         if obj.kind == "PersistentVolume" and (claim := mapping(obj.spec.get("claimRef"))):
             yield text(obj.name), text(claim.get("namespace")), text(claim.get("name"))
+
+
+def _list_embedded_volumes(build: RenderedFolder) -> Iterator[Obj]:
+    """Yield each PersistentVolume that's written out in the values of a chart that wasn't rendered."""
+    for chart in build.unrendered:
+        if chart.name == app_template.CHART:
+            bodies = app_template.list_raw_resources(chart.values, chart.full_name)
+        else:
+            bodies = filter(is_object, nested(chart.values))
+        yield from (Obj(body, chart.file, 0) for body in bodies if body.get("kind") == "PersistentVolume")
 
 
 def _list_embedded_stores(build: RenderedFolder, place: ReleaseName) -> Iterator[tuple[Obj, str]]:

@@ -91,6 +91,14 @@ def _name_older_routes(routes: dict[str, Body], full_name: str, version: str) ->
     return names
 
 
+def list_raw_resources(values: Body, full_name: str) -> Iterator[Body]:
+    """Yield the manifests under `rawResources`, with their names. Before `manifest`, their fields were in `spec`."""
+    resources = _list_enabled(values, "rawResources")
+    for key, resource in resources.items():
+        body = mapping(resource.get("manifest")) or resource | mapping(resource.get("spec"))
+        yield body | {"metadata": mapping(body.get("metadata")) | {"name": _name(values, key, resources, full_name)}}
+
+
 def list_existing_mounts(values: Body, controller: str) -> Iterator[tuple[str, Body]]:
     """Yield each `existingClaim` that an app-template controller mounts, with its `mountPath` and `subPath`."""
     for key, volume in _list_enabled(values, "persistence").items():
