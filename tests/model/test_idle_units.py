@@ -20,7 +20,7 @@ from kubefolio.sources.gitops.files.settings import GitopsSettings
 from kubefolio.sources.gitops.reader import read
 from kubefolio.support.problems import Place
 from tests.engines.sites import SmallSite
-from tests.model.manifests import thing
+from tests.model.manifests import deployment, thing
 from tests.model.programs import program, route
 from tests.model.upstream import synced
 from tests.privacy import public
@@ -176,6 +176,7 @@ def test_an_operator_s_resource_counts_as_running(tmp_path, version, kind):
         (of_chart("store"), {}),
         (in_folder("store"), {"store/kustomization.yaml": "resources: [https://example.org/acme/store/all.yaml]"}),
         (in_folder("store", ", plugin: {name: tanka}"), {"store/notes.md": "# Notes"}),
+        (in_folder("store", ", plugin: {name: lovely}"), {"store/kustomization.yaml": "{}", "store/Chart.yaml": "{}"}),
         (in_folder("store"), {"store/main.jsonnet": "[]"}),
         (in_folder("store"), {"store/all.yaml": "kind: Deployment\n  broken: ["}),
         (in_folder("store"), {"store/all.yaml": "{{ if .Values.on }}\nkind: Deployment\n{{ end }}"}),
@@ -187,6 +188,7 @@ def test_an_operator_s_resource_counts_as_running(tmp_path, version, kind):
         "chart",
         "remote base",
         "plugin",
+        "plugin with a chart",
         "jsonnet",
         "broken",
         "template",
@@ -203,6 +205,34 @@ def test_what_was_not_read_counts_as_running(tmp_path, source, files):
     write(tmp_path, {"argo/store.yaml": application("store", source), **neighbour, **files})
     declared = found(*read(GitopsSettings(url=str(tmp_path)), None).declared, source="gitops")
     assert outline(FactSet(declared_applications=declared)) == ({"pantry": [], "store": []}, [])
+
+
+def test_a_plugin_adds_no_workload_to_a_kustomization(tmp_path):
+    files = {
+        "argo/pantry.yaml": application("pantry", in_folder("pantry")),
+        "pantry/a.yaml": dump_documents(pantry()),
+        "argo/front.yaml": application("front", in_folder("front", ", plugin: {name: secrets}")),
+        "front/kustomization.yaml": "resources: [route.yaml]",
+        "front/route.yaml": dump_documents([route("web/front", pantry="pantry")]),
+    }
+    declared = found(*read(GitopsSettings(url=str(write(tmp_path, files))), None).declared, source="gitops")
+    assert outline(FactSet(declared_applications=declared)) == ({"pantry": ["front"]}, [])
+
+
+@pytest.mark.parametrize(
+    ("workload", "routes"),
+    [
+        (deployment("tools/exporter"), []),
+        (thing("batch/v1", "Job", "argocd/register"), []),
+        (thing("argoproj.io/v1beta1", "ArgoCD", "argocd/argocd"), ["console"]),
+    ],
+    ids=["in another namespace", "a job", "an operator's resource"],
+)
+def test_a_host_is_not_credited_to_a_folder_that_cannot_serve_it(tmp_path, workload, routes):
+    objects = [route("argocd/console", console="argocd-server"), workload]
+    facts = FactSet(declared_applications=declare(tmp_path, "argocd", {"settings": objects}))
+    for edition in (facts, save(public(facts, **PUBLISHED))):
+        assert [each.name for listed in applications(edition) for each in listed.routes] == routes
 
 
 def fail(unit):

@@ -246,6 +246,8 @@ class DeclaredNetwork(msgspec.Struct, frozen=True, omit_defaults=True):
     """The routes, Services and tunnels that are only known from the values of charts that weren't rendered."""
     on_nodes: Private[tuple[Hop, ...]] = ()
     """The releases of such charts whose values ask for a host port or the host network."""
+    gateway_services: Private[tuple[tuple[Untrusted, Untrusted], ...]] = ()
+    """Each Gateway, as `namespace/name`, with what an EnvoyProxy calls its Service. Git doesn't tell that namespace."""
 
 
 class NetworkPolicy(Tracked, frozen=True):

@@ -250,6 +250,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
     """True if the owner says so, with the `applied_by_hand` option."""
     skips_policies: Public[bool] = False
     """True if it tells the network plugin not to enforce network policies, as with Cilium's audit mode."""
+    foreign_namespaces: Name[tuple[Untrusted, ...]] = ()
+    """Those that its routes lead to, if all that it runs is known to be elsewhere, or to be a job."""
 
     @property
     def cluster(self) -> object:
@@ -268,6 +270,8 @@ class DeclaredApplication(msgspec.Struct, frozen=True, kw_only=True):
 
     def may_serve(self, route: Route, namespace: str) -> bool:
         """Return whether a Service that its route names, and that Git lacks, may be its own."""
+        if namespace in self.foreign_namespaces:
+            return False
         return self.is_rendered is not True or namespace in ("", route.namespace, self.namespace, self.runs_in)
 
 

@@ -14,6 +14,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import Gateway, GatewayListener, ListenerSet, Route, Service
 from kubefolio.facts.routing import ParentRef, RouteRule
 from kubefolio.integrations.shared.addresses import covers
+from kubefolio.integrations.shared.backends import index_services
 from kubefolio.integrations.shared.decode import Text
 from kubefolio.integrations.shared.entrances import (
     WEB,
@@ -82,7 +83,7 @@ def _index_entrances(facts: FactSet) -> Mapping[str, Entrance]:
             hops=(hop("Gateway", gateway),),
             addresses=addresses,
             services=add_siblings(facts, services, {listener.port for listener in gateway.listeners}),
-            could_have=partial(_is_named_after, name),
+            could_have=partial(_could_be_made_for, facts, name),
             class_name=class_name,
             dns_targets=gateway.dns_targets,
             aliases=list_class_aliases(facts, class_name),
@@ -103,6 +104,22 @@ def _is_made_for(service: Service, gateway: Gateway) -> bool:
     if service.owner and service.owner.kind == "Gateway":
         return service.owner.name == gateway.name
     return labels.get("gateway.networking.k8s.io/gateway-name") == gateway.name
+
+
+@once
+def index_service_names(facts: FactSet) -> Mapping[str, str]:
+    """Return the names that EnvoyProxies in Git give to the Services of Gateways, by `namespace/name`."""
+    names: dict[str, str] = {}
+    for application in seen(facts.declared_applications):
+        if application.network:
+            names.update(application.network.gateway_services)
+    return names
+
+
+def _could_be_made_for(facts: FactSet, gateway: str, target: Backend) -> bool:
+    """Return whether a Service has the name that an EnvoyProxy or a controller gives to a Gateway's."""
+    is_named = target.service == index_service_names(facts).get(gateway)
+    return (is_named and target not in index_services(facts)) or _is_named_after(gateway, target)
 
 
 def _is_named_after(gateway: str, target: Backend) -> bool:

@@ -16,7 +16,7 @@ from tests.cli.ticking import tick
 from tests.comparisons import CASES
 from tests.editions import answered
 from tests.model.manifests import deployment, service, thing
-from tests.model.reach import HOME, HOST, OPEN, TUNNEL, gateway, ingress_route, route, shop
+from tests.model.reach import API, HOME, HOST, OPEN, TUNNEL, gateway, ingress_route, route, shop
 from tests.privacy import public
 from tests.scenarios.moments import NOW
 from tests.sources.gitops.conftest import write
@@ -96,6 +96,41 @@ def test_a_gateway_has_the_address_of_its_envoy_proxy(tmp_path):
     edge["spec"]["infrastructure"] = {"parametersRef": {"kind": "EnvoyProxy", "name": "lan"}}
     proxy = thing("gateway.envoyproxy.io/v1alpha1", "EnvoyProxy", "edge/lan", asked)
     assert shop(answered(read_folder(tmp_path, edge, proxy, route()))).zone == "network"
+
+
+@pytest.mark.parametrize(
+    ("options", "target", "is_followed"),
+    [
+        ({"name": "front"}, "front.edge", True),
+        ({"name": "front", "type": "ClusterIP"}, "front.envoy-gateway-system.svc", True),
+        ({"name": "front", "loadBalancerIP": HOME}, "front.envoy-gateway-system.svc.cluster.local", True),
+        ({"patch": {"value": {"metadata": {"name": "tunnel-front"}}}}, "tunnel-front.tunnel", True),
+        ({"name": "front"}, "back.edge", False),
+    ],
+)
+@pytest.mark.parametrize("proxy_folder", ["edge", "envoy"])
+@pytest.mark.parametrize("is_merged", [False, True])
+def test_a_tunnel_leads_to_the_service_that_an_envoy_proxy_names(
+    tmp_path, options, target, is_followed, proxy_folder, is_merged
+):
+    spec = {"mergeGateways": is_merged, "provider": {"kubernetes": {"envoyService": options}}}
+    proxy = thing("gateway.envoyproxy.io/v1alpha1", "EnvoyProxy", "envoy/usual", spec)
+    reference = {"kind": "EnvoyProxy", "namespace": "envoy", "name": "usual"}
+    gateway_class = thing(API, "GatewayClass", "/envoy", {"parametersRef": reference})
+    rules = yaml.safe_dump({"ingress": [{"hostname": "*.example.com", "service": f"https://{target}"}]})
+    names = ("shop", "tunnel", "edge", "envoy")
+    files = {
+        "argocd/all.yaml": list(map(application, names)),
+        **{f"{name}/namespace.yaml": [thing("v1", "Namespace", f"/{name}")] for name in names},
+        "shop/route.yaml": [route()],
+        "edge/gateway.yaml": [gateway()],
+        f"{proxy_folder}/proxy.yaml": [proxy, gateway_class],
+        "tunnel/all.yaml": [TUNNEL, thing("v1", "ConfigMap", "tunnel/rules") | {"data": {"config.yaml": rules}}],
+    }
+    facts = read(write(tmp_path, {name: yaml.safe_dump_all(objects) for name, objects in files.items()}))
+    zones = {each.name: each.zone for each in applications(facts)}
+    assert (zones["shop"] == "internet") is is_followed
+    assert zones["tunnel"] != "internet"
 
 
 @pytest.mark.parametrize(

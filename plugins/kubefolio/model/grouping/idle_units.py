@@ -2,6 +2,7 @@
 
 A unit runs nothing if all its objects are known, and none of them can start a pod. So an unread chart, a remote base,
 a plugin's output and an operator's resource all count as running, unless the chart or base is known to have only CRDs.
+A plugin whose folder has a kustomization is taken to print that.
 
 Such a unit serves an application if that's the only one which uses its objects:
 

@@ -14,6 +14,7 @@ from kubefolio.facts.merge import seen
 from kubefolio.facts.network import DeclaredNetwork, Route, Service
 from kubefolio.facts.repository import DeclaredApplication
 from kubefolio.integrations import KINDS
+from kubefolio.integrations.listeners import index_service_names
 from kubefolio.integrations.shared.entrances import is_controller_of
 from kubefolio.model.declared import group_by_cluster
 from kubefolio.model.reach.ports import list_declared_on_nodes, widest
@@ -51,7 +52,8 @@ def _assume_services(facts: FactSet) -> Mapping[tuple[str, str], list[Service]]:
     For example, `grafana-http` is assumed to come from the unrendered chart of the release `grafana`.
     """
     applications = seen(facts.declared_applications)
-    targets = set(_list_named_services(facts))
+    of_gateways = index_service_names(facts).values()
+    targets = {target for target in _list_named_services(facts) if target.service not in of_gateways}
     for application in applications:
         targets -= set(map(place_of, (application.network or DeclaredNetwork()).services))
     releases = {_identify(application) for application in applications if application.charts}

@@ -17,7 +17,7 @@ from kubefolio.facts.repository import OTHER_REPOSITORY, DeclaredApplication, De
 from kubefolio.facts.storage import VolumeClaim
 from kubefolio.facts.teams import find_team
 from kubefolio.facts.urls import strip_credentials
-from kubefolio.facts.values import dotted, mapping, mappings, nested, string, text
+from kubefolio.facts.values import Body, dotted, mapping, mappings, nested, string, text
 from kubefolio.integrations.argocd import list_affixes, name_generators
 from kubefolio.integrations.cilium import is_configured_without_policies
 from kubefolio.integrations.shared.entrances import hop
@@ -50,6 +50,7 @@ from kubefolio.sources.gitops.describe.unread import has_unread_files
 from kubefolio.sources.gitops.describe.volume_traits import find_volume_traits
 from kubefolio.sources.gitops.files.budget import take_assured
 from kubefolio.sources.gitops.files.documents import is_object
+from kubefolio.sources.gitops.files.folders import is_within
 from kubefolio.sources.gitops.files.repository import FLUX_SOURCE, Obj, RenderedFolder, UnrenderedChart
 from kubefolio.sources.gitops.follow import flux
 from kubefolio.sources.gitops.follow.argocd import HOOK, chart_name, sources_of
@@ -98,7 +99,11 @@ def declared(node: DeliveryNode, delivery: DeliveryTree) -> DeclaredApplication:
     """Return the application that a rendered Application, Kustomization or HelmRelease declares."""
     obj = node.obj
     specific = argocd_fields(node, delivery) if obj.kind == "Application" else flux_fields(obj, delivery)
-    application, uses = delivery.repo.cache.results.recall(_declare, obj, node.build.without_paths(), specific)
+    has_gateway = any(item.kind in ("Gateway", "GatewayClass") for item in node.build.objects)
+    gateway_settings = tuple(delivery.gateway_settings.values()) if has_gateway else ()
+    application, uses = delivery.repo.cache.results.recall(
+        _declare, obj, node.build.without_paths(), specific, gateway_settings
+    )
     # The file of an ApplicationSet is all its children's, so no one's own.
     own_file = set() if node.parent.startswith("ApplicationSet/") and obj.file in delivery.shared_files else {obj.file}
     home = network.ReleaseName(obj.name, application.runs_in or application.namespace)
@@ -133,8 +138,8 @@ def _skips_policies(build: RenderedFolder) -> bool:
 def _runs_nothing(node: DeliveryNode, sources: Sequence[DeclaredSource], delivery: DeliveryTree) -> bool:
     """Return whether none of a unit's objects can start a pod, and all that wasn't read is CRDs."""
     build = replace(node.build, unrendered=list(filterfalse(_is_empty, node.build.unrendered)))
-    has_plugin = any("plugin" in source for source in sources_of(node.obj))  # it may print any object
-    if has_plugin or not all(is_setting(item.group, item.kind) for item in build.objects):
+    may_print_more = any(_may_print_more(source, delivery) for source in sources_of(node.obj))
+    if may_print_more or not all(is_setting(item.group, item.kind) for item in build.objects):
         return False
     folders = [source for source in sources if not source.chart and (source.path or not source.ref)]
     if build.unrendered and sources and not folders:  # it only has charts, so unread values change nothing
@@ -151,8 +156,19 @@ def _is_empty(chart: UnrenderedChart) -> bool:
     return chart.name == "app-template" and sections == {"controllers": {}}
 
 
+def _may_print_more(source: Body, delivery: DeliveryTree) -> bool:
+    """Return whether a source's plugin may print any object. With only a kustomization, it just fills in values."""
+    if "plugin" not in source:
+        return False
+    repo = delivery.repo
+    folder = repo.tree.folder("", string(source.get("path")))
+    if folder is None or not repo.kustomization(folder):
+        return True
+    return any(is_within(chart, folder) for chart in repo.charts)
+
+
 def _declare(
-    obj: Obj, build: RenderedFolder, specific: dict[str, Plain]
+    obj: Obj, build: RenderedFolder, specific: dict[str, Plain], gateway_settings: Sequence[Obj]
 ) -> tuple[DeclaredApplication, list[SettingsUse]]:
     """Return the application that `obj` deploys as `build`, and its uses of ConfigMaps and Secrets.
 
@@ -185,7 +201,7 @@ def _declare(
     claims = written_claims + guessed_claims
     guessed_hops = {hop(route.kind, route) for route in guessed_routes}
     guessed_hops -= {hop(route.kind, route) for route in written_routes}
-    declared_network = read_network(build.objects, unrendered, place)
+    declared_network = read_network(build.objects, unrendered, place, gateway_settings)
     routes = follow_interceptor(written_routes + guessed_routes, build.objects, place)
     mounts = _name_mounted_claims(build, place)
     destination = name_destination(obj)
@@ -204,6 +220,7 @@ def _declare(
         remote_software=list_remote_software(obj.name, installed),
         has_only_jobs=is_rendered and has_only_jobs(obj.name, build.objects),
         routes=tuple(dict.fromkeys(routes)),
+        foreign_namespaces=_list_foreign_namespaces(build, routes, place) if is_rendered else (),
         mentions=list_mentions(build, routes, home),
         offers=tuple(list_offers(build, home)),
         classes=tuple(list_classes(build, home)),
@@ -232,6 +249,18 @@ def _declare(
         **specific,
     )
     return application, list(list_settings_uses(build, home))
+
+
+def _list_foreign_namespaces(
+    build: RenderedFolder, routes: Sequence[Route], place: network.ReleaseName
+) -> tuple[Untrusted, ...]:
+    """Return the namespaces of its routes' Services in which an application has nothing that could answer."""
+    running = [obj for obj in build.objects if not (obj.is_delivery or is_setting(obj.group, obj.kind))]
+    serving = {place.of(obj).namespace for obj in running if obj.kind not in ("Job", "CronJob")}
+    if not running or "" in serving:  # what runs nothing keeps its routes, since it's listed apart with them
+        return ()
+    reached = {backend.namespace for route in routes for backend in route.backends}
+    return tuple(sorted(filter(None, reached - serving)))
 
 
 def _guess_from_values(

@@ -31,20 +31,31 @@ _HOSTNAME = "/hostname"
 _SERVICE_KEY = re.compile(r"services?|serviceTemplate|(?P<part>[a-z]+)ServiceTemplate")
 """Matches keys that configure a Service. For `webServiceTemplate`, operators add `-web` to the Service's name."""
 _OPEN_TYPES = ("LoadBalancer", "NodePort")
+_ENVOY_SERVICE = "provider.kubernetes.envoyService"
 _ENDPOINTS = ("Endpoints", "EndpointSlice")
 _TRAEFIK_SECTIONS = ("providers.kubernetesCRD", "providers.kubernetesIngress", "ports.websecure")
 
 
-def read_network(objects: Sequence[Obj], unrendered: Sequence[UnrenderedChart], place: ReleaseName) -> DeclaredNetwork:
-    """Return the Gateways, Services, tunnels and policies in an application's manifests, Helm values and patches."""
+def read_network(
+    objects: Sequence[Obj],
+    unrendered: Sequence[UnrenderedChart],
+    place: ReleaseName,
+    gateway_settings: Sequence[Obj] = (),
+) -> DeclaredNetwork:
+    """Return the Gateways, Services, tunnels and policies in an application's manifests, Helm values and patches.
+
+    `gateway_settings` has the GatewayClasses and EnvoyProxies of all applications.
+    """
     facts = defaultdict[str, list[Any]](list)
+    settings = (*objects, *gateway_settings)
     for obj in objects:
         for field, kind in _KINDS.items():
             if obj.kind == kind.name and obj.group in kind.groups:
                 facts[field].append(parse_object(kind, _with_own_hosts(obj, objects), place))
         facts["forwarders"] += _find_forwarders(obj, place.of(obj))
         if obj.kind in ("Gateway", "GatewayClass"):
-            facts["services"] += _find_envoy_service(obj, objects, place.of(obj))
+            facts["services"] += _find_envoy_service(obj, settings, place.of(obj))
+            facts["gateway_services"] += _name_gateway_service(obj, settings, place.of(obj).namespace)
         if obj.kind == "ConfigMap":
             facts["tunnels"] += _find_tunnels(mapping(obj.body.get("data")), place.of(obj))
     facts["tunnels"] += _find_patched_tunnels(unrendered, place)
@@ -153,22 +164,56 @@ def _find_traefik_classes(objects: Sequence[Obj]) -> list[DeclaredTraefik]:
     return [DeclaredTraefik((name, text("traefik"))) for name in names]
 
 
+def _find_spec(objects: Sequence[Obj], kind: str, name: object, namespace: object = "") -> Body:
+    """Return the spec of the first such object. A namespace that isn't known fits any."""
+    for obj in objects:
+        is_in_namespace = not namespace or obj.namespace in ("", namespace)
+        if obj.kind == kind and obj.name == name and is_in_namespace:
+            return obj.spec
+    return {}
+
+
+def _find_class_proxy(owner: Obj, objects: Sequence[Obj]) -> Body:
+    """Return the spec of the EnvoyProxy that a GatewayClass names, or the class of a Gateway."""
+    class_name = owner.name if owner.kind == "GatewayClass" else owner.spec.get("gatewayClassName")
+    reference = mapping(_find_spec(objects, "GatewayClass", class_name).get("parametersRef"))
+    return _find_spec(objects, "EnvoyProxy", reference.get("name"), reference.get("namespace"))
+
+
+def _find_envoy_proxy(owner: Obj, objects: Sequence[Obj], namespace: str) -> Body:
+    """Return the spec of the EnvoyProxy that applies to a Gateway or a GatewayClass; empty if there's none."""
+    of_class = _find_class_proxy(owner, objects)
+    own_name = dotted(owner.spec, "infrastructure.parametersRef.name")
+    if own_name and of_class.get("mergeGateways") is not True:
+        return _find_spec(objects, "EnvoyProxy", own_name, namespace)
+    return of_class
+
+
+def _name_envoy_service(proxy: Body) -> str:
+    options = mapping(dotted(proxy, _ENVOY_SERVICE))
+    return string(dotted(options, "patch.value.metadata.name") or options.get("name"))
+
+
+def _name_gateway_service(owner: Obj, objects: Sequence[Obj], namespace: str) -> Iterator[tuple[str, str]]:
+    """Yield a Gateway with the name of its Service, if an EnvoyProxy sets one."""
+    name = _name_envoy_service(_find_envoy_proxy(owner, objects, namespace))
+    if name and owner.kind == "Gateway":
+        yield text(f"{namespace}/{owner.name}"), text(name)
+
+
 def _find_envoy_service(owner: Obj, objects: Sequence[Obj], place: ReleaseName) -> Iterator[Service]:
     """Yield the Service that Envoy Gateway makes for a Gateway; with `mergeGateways`, for a whole class."""
-    specs = {(obj.kind, obj.name): obj.spec for obj in objects}
     is_class = owner.kind == "GatewayClass"
-    class_spec = specs.get(("GatewayClass", owner.name if is_class else string(owner.spec.get("gatewayClassName"))), {})
-    of_class = specs.get(("EnvoyProxy", string(dotted(class_spec, "parametersRef.name"))), {})
-    if is_class != (of_class.get("mergeGateways") is True):
+    if is_class != (_find_class_proxy(owner, objects).get("mergeGateways") is True):
         return
-    own_name = string(dotted(owner.spec, "infrastructure.parametersRef.name"))
-    proxy = specs.get(("EnvoyProxy", own_name), {}) if own_name else of_class
-    options: Body = {"type": "LoadBalancer"} | mapping(dotted(proxy, "provider.kubernetes.envoyService"))
-    if options.get("name"):  # a tunnel may lead to that name, so the Service needs the Gateway's address
+    proxy = _find_envoy_proxy(owner, objects, place.namespace)
+    options: Body = {"type": "LoadBalancer"} | mapping(dotted(proxy, _ENVOY_SERVICE))
+    name = _name_envoy_service(proxy)
+    if name:  # a tunnel may lead to that name, so the Service needs the Gateway's address
         inherited = mapping(dotted(owner.spec, "infrastructure.annotations"))
         options["annotations"] = inherited | mapping(options.get("annotations"))
     usual_name = f"envoy-{owner.name}" if is_class else f"envoy-{place.namespace}-{owner.name}"
-    service = _parse_service(options, place._replace(name=string(options.get("name")) or usual_name))
+    service = _parse_service(options, place._replace(name=name or usual_name))
     if service is None:
         return
     has_address = service.external_addresses or service.requested_addresses or service.on_tailnet

@@ -39,6 +39,7 @@ SOURCE_KINDS = frozenset(
 )
 ARGO_KINDS = frozenset({"Application", "ApplicationSet"})
 _COPIERS = frozenset({"ExternalSecret", "SecretStore", "ClusterSecretStore"})
+_GATEWAY_SETTINGS = frozenset({"GatewayClass", "EnvoyProxy"})
 
 _Index = dict[tuple[str, str, str], Obj]
 """Objects by kind, namespace and name."""
@@ -69,6 +70,8 @@ class DeliveryTree:
         self.nodes: dict[bytes, DeliveryNode] = {}
         self.keys: dict[int, tuple[Obj, bytes]] = {}
         self.deployed: _Index = {}
+        self.gateway_settings: _Index = {}
+        """The deployed GatewayClasses and EnvoyProxies, which are often applied apart from their Gateways."""
         self._built_by: dict[bytes, _Index] = {}
         """The ConfigMaps and Secrets that each Application, Kustomization or HelmRelease applies."""
         self._built_with: dict[bytes, _Index] = {}
@@ -193,6 +196,7 @@ class DeliveryTree:
 
     def _forget_deployed(self) -> None:
         self.deployed = {}
+        self.gateway_settings = {}
         self._deployed_here = {}
         self._built_by = {}
         self._built_with = {}
@@ -245,10 +249,13 @@ class DeliveryTree:
         return renderer
 
     def _register(self, node: DeliveryNode) -> None:
-        """Index the sources, ConfigMaps, Secrets and secret stores that a rendered Argo CD or Flux object deploys."""
+        """Index the sources, ConfigMaps, Secrets and shared settings that a rendered Argo CD or Flux object deploys."""
         holders: _Index = {}
         destination = string(dotted(node.obj.spec, "destination.namespace"))
         for source in node.build.objects:
+            if source.kind in _GATEWAY_SETTINGS:
+                placed = source.with_metadata(namespace=source.namespace or destination)
+                self.gateway_settings[source.kind, placed.namespace, source.name] = placed
             if (source.kind in SOURCE_KINDS and source.group in ("", FLUX_SOURCE)) or source.kind in _COPIERS:
                 scope = "" if source.kind == "ClusterSecretStore" else source.namespace or destination
                 if source.kind in HOLDERS:
