@@ -74,7 +74,7 @@ def test_values_tell_hosts_and_volumes(declare, values, hosts, sizes):
 
 def test_a_total_says_when_a_chart_may_add_more(declare):
     both = declare(notes=with_values("persistence: {size: 2Gi}"), wiki=program("web/wiki", "wiki:1", size=2))
-    assert [" ".join(describe_total_size(one).split()) for one in both] == ["At least 2 GiB", "2 GiB"]
+    assert [" ".join(describe_total_size(FactSet(), one).split()) for one in both] == ["At least 2 GiB", "2 GiB"]
 
 
 def test_values_count_for_a_chart_in_another_repository(declare):
