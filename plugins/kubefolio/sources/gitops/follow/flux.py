@@ -357,7 +357,8 @@ def _read_variables(source: Obj) -> dict[str, str]:
 
 def _without_ignored(build: RenderedFolder, is_ignored: _IsIgnored) -> RenderedFolder:
     """Return a build without what a kustomization takes from ignored files. Flux can't apply that."""
-    ignored = set(filter(is_ignored, {each.file for each in (*build.objects, *build.unrendered)}))
+    files = {obj.file for obj in build.objects} | {base.file for base in build.unrendered}
+    ignored = {file for file in files if is_ignored(file)}
     if not ignored:
         return build
     return replace(
