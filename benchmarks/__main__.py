@@ -26,6 +26,7 @@ from benchmarks.first_minutes import measure_first_minutes
 from benchmarks.history import measure_history
 from benchmarks.named_kinds import OBJECTS, measure_named_kind
 from benchmarks.namespaces import measure_namespaces
+from benchmarks.pictures import PICTURES, measure_pictures
 from benchmarks.publishing import measure_publishing
 from benchmarks.pushing import PAGES, measure_pushing
 from benchmarks.second_build import measure_second_build
@@ -125,14 +126,15 @@ PARTS: dict[str, Callable[[Report, Path, Plan], None]] = {
     "writing": lambda report, folder, plan: measure_writing(report, folder, plan.rounds.short),
     "publishing": lambda report, folder, plan: measure_publishing(report, folder, plan.rounds.short),
     "pushing": _measure_pushing,
+    "pictures": lambda report, folder, plan: measure_pictures(report, plan.against, PICTURES, folder, plan.rounds.long),
     "track-record": lambda report, folder, plan: measure_track_record(report, folder, plan.rounds.short),
     "second-build": lambda report, folder, plan: measure_second_build(report, folder, plan.rounds.long),
     "traffic": lambda report, folder, plan: measure_traffic(report, folder, plan.rounds.long),
     "dependencies": lambda report, folder, plan: measure_dependencies(report, folder, plan.rounds.long),
 }
-_ONLY_LARGE = ("charts", "history", "second-build", "traffic", "dependencies")
+_ONLY_LARGE = ("charts", "history", "second-build", "traffic", "dependencies", "pictures")
 """Parts that have no small input. A quick run leaves them out, unless they're named."""
-_WITH_EARLIER = frozenset({"earlier", "private", "usage", "first-minutes", "timeout"})
+_WITH_EARLIER = frozenset({"earlier", "private", "usage", "first-minutes", "timeout", "pictures"})
 """Parts that need the earlier commit."""
 
 

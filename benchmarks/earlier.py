@@ -73,8 +73,8 @@ def measure_against(report: Report, commit: str, edition: str, rounds_by_size: M
     against = f"against {name_commit(commit)}"
     aim = _AIMS[edition]
     for size, rounds in rounds_by_size.items():
-        sites = {new: _create_site_with(ROOT, new, size), old: _create_site_with(earlier, old, size)}
-        builds = [_prepare_build(scripts, site, edition) for scripts, site in sites.items()]
+        sites = {new: create_site_with(ROOT, new, size), old: create_site_with(earlier, old, size)}
+        builds = [prepare_build(scripts, site, edition) for scripts, site in sites.items()]
         ours, theirs = share_core(builds, rounds)
         rows = [("This checkout", ours, theirs), (f"`{commit}`", theirs, None)]
         report.table(f"Building {size} applications, {edition}, compared with an earlier commit", rows)
@@ -110,7 +110,7 @@ def install_version(source: Path, folder: Path) -> Path:
     return folder / "environment/bin"
 
 
-def _create_site_with(source: Path, scripts: Path, applications: int) -> Path:
+def create_site_with(source: Path, scripts: Path, applications: int) -> Path:
     """Let a version write the site, the snapshot and the history in its own formats. Return the site's folder."""
     folder = scripts.parents[1] / f"site-{applications}"
     folder.mkdir()
@@ -118,7 +118,7 @@ def _create_site_with(source: Path, scripts: Path, applications: int) -> Path:
     return folder / "ours"
 
 
-def _prepare_build(scripts: Path, site: Path, edition: str) -> Callable[[], Cost]:
+def prepare_build(scripts: Path, site: Path, edition: str) -> Callable[[], Cost]:
     """Return the build of a version's site, once that has filled its own cache."""
     flags = ["--private", "-d", str(site.parent / edition)] if edition == "private" else []
     build = partial(measure, [scripts / "kubefolio", "build", *flags], site, environment_of(site.parent))

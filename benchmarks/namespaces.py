@@ -17,7 +17,7 @@ _CPU_AIM = 115
 
 def measure_namespaces(report: Report, applications: int, folder: Path, rounds: int) -> None:
     """Build the same applications in one namespace and in a namespace each, at once on one core."""
-    builds = [_prepare_build(applications, layout, folder / layout) for layout in ("shared", "separate")]
+    builds = [prepare_build(applications, layout, folder / layout) for layout in ("shared", "separate")]
     shared, separate = share_core(builds, rounds)
     rows = [("In one namespace", shared, separate), ("In a namespace each", separate, None)]
     report.table(f"Building {applications} applications, private", rows)
@@ -25,7 +25,7 @@ def measure_namespaces(report: Report, applications: int, folder: Path, rounds: 
     report.hold(share(what, _CPU_AIM, shared.cpu_s, separate.cpu_s))
 
 
-def _prepare_build(applications: int, layout: Layout, folder: Path) -> Callable[[], Cost]:
+def prepare_build(applications: int, layout: Layout, folder: Path) -> Callable[[], Cost]:
     """Return the build of a new site, once that has filled its own cache."""
     folder.mkdir()
     site = create_site_about(build_facts(applications, layout), folder)

@@ -27,13 +27,13 @@ def measure_second_build(report: Report, folder: Path, rounds: int) -> None:
     new = install_version(ROOT, folder / "new")
     old = install_version(export_commit(resolve_commit(_BASELINE), folder / "source"), folder / "old")
     repository = create_busy_repository(folder / "repository")
-    ours, theirs = share_core([_prepare_build(scripts, repository) for scripts in (new, old)], rounds)
+    ours, theirs = share_core([prepare_build(scripts, repository) for scripts in (new, old)], rounds)
     what = f"A second build of a repository with {COMMITS:,} commits"
     report.table(what, [("This checkout", ours, theirs), ("1.8.0", theirs, None)])
     report.hold(share(f"{what}: CPU, against 1.8.0", _AIM, ours.cpu_s, theirs.cpu_s))
 
 
-def _prepare_build(scripts: Path, repository: Path) -> Callable[[], Cost]:
+def prepare_build(scripts: Path, repository: Path) -> Callable[[], Cost]:
     """Return the build of a version's site, once that has filled its own cache."""
     folder = scripts.parents[1]
     site = folder / "site"
