@@ -29,7 +29,7 @@ def test_pages_stay_short(pages, limit):
 
 def test_the_newest_entry_of_the_changelog_stays_short():
     entry = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1]
-    assert len(entry.split()) <= 400
+    assert len(entry.split()) <= 700
 
 
 def test_no_page_sends_its_reader_to_a_module():

@@ -21,6 +21,7 @@ from kubefolio.privacy.findings import write_entry
 from tests.cli.writers.test_beside import git
 from tests.engines.sites import SmallSite
 from tests.forking import forked
+from tests.privacy.pictures import screenshot
 from tests.privacy.releases import run_in_terminal
 from tests.privacy.test_encrypted_snapshot import (
     ALIASED,
@@ -164,6 +165,13 @@ def test_secrets_count_in_every_file():
     assert f"README.md:3: one of your private_values, in commit {first}" in said
     assert "your alias key" in said
     assert "exiftool" in said
+
+
+@pytest.mark.usefixtures("site")
+def test_a_picture_is_judged_like_a_page_and_an_unread_file_passes():
+    shown = screenshot(f"Open {HOST} now")
+    commit({"docs/a.png": shown, "notes/a.png": shown, "notes/b.png": screenshot(WORD), "docs/a.mp4": bytes(99)})
+    assert set(list_places(refuse())) == {"docs/a.png", "notes/b.png"}
 
 
 def test_our_private_files_are_recognised_whatever_they_are_called(site):

@@ -32,10 +32,32 @@ def find_mentions_in(
             found = index.find(line.encode(errors="replace").lower())
             for value in sorted({value for value, _, _ in found}):
                 name = value.value
-                entry = names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
+                entry = _write_entry(names, name, file, line)
                 words = " ".join(line.split())
                 mentions.append(PrivateMention(name, Place(file, number), words, entry, value.origin == UNAPPROVED))
     return sorted(set(mentions), key=lambda mention: (not mention.place.file.endswith(".md"), mention.place))
+
+
+def find_media_mentions(leaks: Iterable[Leak], known: Collection[KnownValue], names: Names) -> list[PrivateMention]:
+    """Return a mention for each picture or PDF that has one of the `known` names.
+
+    Its entry stands for the file's content, since another computer's OCR may read the same line a little differently.
+    """
+    origins = {value.value: value.origin for value in known}
+    mentions: dict[str, PrivateMention] = {}
+    for leak in leaks:
+        for finding in leak.in_files if leak.value in origins else ():
+            if finding.media_hash:
+                entry = _write_entry(names, leak.value, "a file", finding.media_hash)
+                is_undecided = origins[leak.value] == UNAPPROVED
+                place = finding.place if finding.sources else leak.finding.place  # the page that embeds it
+                mention = PrivateMention(leak.value, place, finding.form, entry, is_undecided, finding.media_hash)
+                mentions.setdefault(entry, mention)
+    return list(mentions.values())
+
+
+def _write_entry(names: Names, name: str, file: str, line: str) -> str:
+    return names.alias_of(describe_mention(name, file, line)).replace("name-", "word-")
 
 
 def find_lines(project: Project, known: Collection[KnownValue]) -> Iterator[Place]:
@@ -62,7 +84,11 @@ def split_by_mention(leaks: Iterable[Leak], mentions: Collection[PrivateMention]
     for leak in leaks:
         own = [mention for mention in mentions if mention.name == leak.value and leak.kinds == {"name"}]
         for mention in own:
-            finding = structs.replace(leak.finding, sources=(mention.place,), can_be_accepted=True)
+            alike = (finding for finding in leak.in_files if finding.media_hash == mention.media_hash)
+            finding = next(alike, leak.finding) if mention.media_hash != leak.finding.media_hash else leak.finding
+            finding = structs.replace(finding, sources=(mention.place,), can_be_accepted=True)
             yield replace(leak, finding=finding, mention=mention)
-        if not own:
+        # Accepting a picture mustn't accept a text with the same name that no line of the owner's explains.
+        is_only_in_media = all(finding.media_hash for finding in leak.in_files)
+        if not own or (all(mention.media_hash for mention in own) and not is_only_in_media):
             yield leak

@@ -78,36 +78,54 @@ def _walk(folder: str, prefix: str) -> Iterator[str]:
 
 def read_blocks(path: Path) -> Iterator[Block]:
     """Yield the blocks of a file, and of what's compressed in it. Packed bytes can look like a mailbox by chance."""
+    with _open(path) as file:
+        head = file.read(4)
+        file.seek(0)
+        if head == PNG:
+            yield from _blocks(_without_pixels(file))
+        elif head in _PLAIN_GZIP:
+            yield from _blocks(_around_gzip(file))
+        elif path.suffix != ".br":
+            yield from _blocks(iter(lambda: file.read(BLOCK), b""))
+        file.seek(0)
+        if head.startswith(GZIP):
+            yield from _blocks(_gunzip(file), "gzip")
+        elif path.suffix == ".br":
+            yield from _blocks(_unbrotli(file), "brotli")
+        elif head == ZIP:
+            yield from _unzip(file)
+        elif head == PNG:
+            yield from _blocks(_texts_of_png(file), "png")
+
+
+def read_unpacked(path: Path, max_bytes: int) -> bytes | None:
+    """Return all of a file, or what's compressed in it with gzip or Brotli; None if that's more than `max_bytes`."""
+    with _open(path) as file:
+        is_gzip = file.read(len(GZIP)) == GZIP
+        file.seek(0)
+        if not is_gzip and path.suffix != ".br":
+            return file.read() if path.stat().st_size <= max_bytes else None
+        content = io.BytesIO()
+        for part in _gunzip(file) if is_gzip else _unbrotli(file):
+            content.write(part)
+            if content.tell() > max_bytes:
+                return None
+        return content.getvalue()
+
+
+@contextlib.contextmanager
+def _open(path: Path) -> Iterator[BinaryIO]:
+    """Open a file, and raise Unreadable for any error while it's read or unpacked."""
     try:
-        with _open(path) as file:
-            head = file.read(4)
-            file.seek(0)
-            if head == PNG:
-                yield from _blocks(_without_pixels(file))
-            elif head in _PLAIN_GZIP:
-                yield from _blocks(_around_gzip(file))
-            elif path.suffix != ".br":
-                yield from _blocks(iter(lambda: file.read(BLOCK), b""))
-            file.seek(0)
-            if head.startswith(GZIP):
-                yield from _blocks(_gunzip(file), "gzip")
-            elif path.suffix == ".br":
-                yield from _blocks(_unbrotli(file), "brotli")
-            elif head == ZIP:
-                yield from _unzip(file)
-            elif head == PNG:
-                yield from _blocks(_texts_of_png(file), "png")
+        status = path.stat()
+        # A small one is read at once: each request for a block would reserve the block's memory.
+        is_small = stat.S_ISREG(status.st_mode) and status.st_size < BLOCK
+        with io.BytesIO(path.read_bytes()) if is_small else path.open("rb") as file:
+            yield file
     except OSError as error:
         raise Unreadable(error.strerror or "it can't be read") from error
     except (zlib.error, brotli.error, zipfile.BadZipFile, RuntimeError, EOFError) as error:
         raise Unreadable("it can't be unpacked") from error
-
-
-def _open(path: Path) -> BinaryIO:
-    """Open a file. A small one is read at once: each request for a block would reserve the block's memory."""
-    status = path.stat()
-    is_small = stat.S_ISREG(status.st_mode) and status.st_size < BLOCK
-    return io.BytesIO(path.read_bytes()) if is_small else path.open("rb")
 
 
 @dataclass
@@ -139,6 +157,12 @@ def _blocks(parts: Iterator[bytes], inside: str = "") -> Iterator[Block]:
             yield wide.move(decoder.decode(part).encode("utf-8", "replace"))
         if inside and plain.total > MAX_UNPACKED:
             raise Unreadable(f"more than {MAX_UNPACKED >> 20} MiB when unpacked")
+
+
+def decode_wide(data: bytes) -> bytes:
+    """Return a text in UTF-16 or UTF-32 as UTF-8, and any other bytes as they are."""
+    encoding = _wide_encoding(data)
+    return data.decode(encoding, "replace").encode() if encoding else data
 
 
 def _wide_encoding(start: bytes) -> str:

@@ -15,7 +15,9 @@ from kubefolio.support.terminal import plain
 
 CREDENTIALS = ("token", "password")
 """Kinds that are only accepted one by one."""
-_NEVER_ACCEPTED = ("name", "value", "private-key", "position", "unreadable", "missing-page")
+UNREAD = "unreadable"
+"""The kind of a file that the scan can't read. Its value is the hash by which the owner approves it."""
+_NEVER_ACCEPTED = ("name", "value", "private-key", "position", "missing-page")
 """What the owner declared private, and what has no value to recognise it by: all private keys begin alike."""
 _OTHER_PLACES = 3
 """How many more places a finding names."""
@@ -40,6 +42,8 @@ class ScanMatch(msgspec.Struct, frozen=True, order=True):
     """How many files of the site it stands for."""
     can_be_accepted: bool = False
     """Whether `kubefolio review` asks about it."""
+    media_hash: str = ""
+    """The SHA-256 of the owner's picture, PDF or unread file that has it; empty if it's in a text."""
 
     @property
     def place(self) -> Place:
@@ -90,6 +94,8 @@ class PrivateMention(NamedTuple):
     """What accepts this line in `public.yml`. Without the alias key, it tells neither the name nor the line."""
     is_undecided: bool = False
     """Whether `public.yml` has no entry for the name, so that a review may offer to publish it."""
+    media_hash: str = ""
+    """If it's in a picture or a PDF, and not in a line, the SHA-256 of that file."""
 
 
 @dataclass(frozen=True, repr=False)
@@ -107,7 +113,7 @@ class Leak:
 
     def reveal(self) -> Leak:
         """Return it with its value in its finding, for the owner's eyes. A credential is never printed."""
-        if self.is_credential or not self.value or self.finding.kind in ("private-key", "script"):
+        if self.is_credential or not self.value or self.finding.kind in ("private-key", "script", UNREAD):
             return self
         return replace(self, finding=msgspec.structs.replace(self.finding, what=f'{self.finding.what}, "{self.value}"'))
 
@@ -136,7 +142,7 @@ def conceal_paths(leaks: Sequence[Leak]) -> list[Leak]:
 
 
 def _is_in_path(leak: Leak) -> bool:
-    if leak.mention:
+    if leak.mention and not leak.finding.media_hash:
         return not leak.mention.place.line
     return any("in name" in finding.form for finding in leak.in_files)
 
@@ -155,7 +161,9 @@ def is_acceptable(kind: str) -> bool:
 
 
 def write_entry(kind: str, value: str) -> str:
-    """Return what accepts a value in `public.yml`: the value, or the hash of a credential or a script."""
+    """Return what accepts a value in `public.yml`: the value, or the hash of a credential, a script or a file."""
+    if kind == UNREAD:
+        return f"file-{value}"
     if kind == "script":
         return f"script-{_hash(value)}"
     return f"credential-{_hash(value)}" if kind in CREDENTIALS else value

@@ -114,7 +114,7 @@ def _drop_unwritten(code: str) -> str:
 def read_assets() -> Iterator[bytes]:
     """Yield name and content of each style sheet, script and icon as it's installed."""
     folders = [package_path(name) for name in ("assets/css", "assets/js", "assets/icons", "theme")]
-    folders += [theme / "assets" for theme in _list_theme_folders()]
+    folders += [theme / "assets" for theme in list_theme_folders()]
     for folder in folders:
         for path in folder.rglob("*"):
             if path.is_file() and path.suffix != ".pyc":
@@ -130,12 +130,12 @@ def _list_our_files(*suffixes: str, in_commands: bool = False) -> Iterator[Path]
 
 
 def _list_theme_templates() -> Iterator[Path]:
-    for templates in _list_theme_folders():
+    for templates in list_theme_folders():
         yield from templates.glob("*.html")
         yield from templates.glob("partials/**/*.html")
 
 
-def _list_theme_folders() -> Iterator[Path]:
+def list_theme_folders() -> Iterator[Path]:
     """Yield the folder with the templates and assets of each theme that's installed."""
     for theme in _THEMES:
         spec = find_spec(theme)

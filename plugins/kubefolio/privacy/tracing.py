@@ -10,13 +10,13 @@ from functools import cached_property
 import msgspec
 
 from kubefolio.privacy.as_read import compile_with_markup, is_search_index
-from kubefolio.privacy.findings import CREDENTIALS, Hit, Leak, ScanMatch, is_acceptable
+from kubefolio.privacy.findings import CREDENTIALS, UNREAD, Hit, Leak, ScanMatch, is_acceptable
 from kubefolio.privacy.gate import MAX_FINDINGS, Report, Search
 from kubefolio.privacy.known import ORDER
 from kubefolio.privacy.scripts import DOCUMENTS, find_scripts
 from kubefolio.support.problems import Place
 
-_ABOUT_A_FILE = ("position", "unreadable", "missing-page")
+_ABOUT_A_FILE = ("position", "missing-page")
 _SECRET = (*CREDENTIALS, "name", "value")
 """Kinds that `public.yml` must not show, not even as a part of another value."""
 _GLUED = ("host", "internal-host", "email")
@@ -75,6 +75,14 @@ class OwnFiles:
             for match in pattern.finditer(text):
                 yield Place(path, text.count("\n", 0, match.start()) + 1)
 
+    def locate_media(self, findings: Iterable[ScanMatch]) -> tuple[Place, ...]:
+        """Return the owner's pictures and other such files with these findings, or the pages that embed them."""
+        places = set[Place | None]()
+        for finding in findings:
+            if finding.media_hash:
+                places.update(finding.sources or [self.find_markdown(finding.file)])
+        return tuple(sorted(filter(None, places)))
+
     def find_markdown(self, page: str) -> Place | None:
         """Return the Markdown file of a built page."""
         stem = page.removesuffix(".html")
@@ -89,11 +97,17 @@ def trace(hits: Iterable[Hit], own: OwnFiles, generated: Collection[str]) -> lis
     """Return each value once, with the places where the owner wrote it, in the order of these."""
     leaks = []
     with_value = []
+    unread = []
     for hit in hits:
-        if hit.finding.kind in _ABOUT_A_FILE:
+        if hit.finding.kind == UNREAD and hit.value:
+            unread.append(hit)
+        elif hit.finding.kind in (*_ABOUT_A_FILE, UNREAD):  # a file that can't be opened has no hash to approve
             leaks.append(Leak(hit.finding, hit.value, frozenset({hit.finding.kind})))
         else:
             with_value.append(hit)
+    for file_hash, copies in _group(unread).items():
+        finding = msgspec.structs.replace(min(copies), sources=own.locate_media(copies), can_be_accepted=True)
+        leaks.append(Leak(finding, file_hash, frozenset({UNREAD}), tuple(copies)))
     by_value = _group(with_value)
     secrets = {(hit.finding.kind, hit.value) for hit in with_value if hit.finding.kind in _SECRET}
     for value, findings in by_value.items():
@@ -161,9 +175,9 @@ def _merge(
     files = {finding.file for finding in findings}
     own_pages = sorted(file for file in files if file.endswith(".html") and file not in generated)
     is_generated = not own_pages and not files.isdisjoint(generated)
-    sources = own.locate(value)
+    sources = (*own.locate(value), *own.locate_media(findings))
     is_from_cluster = is_generated or not kinds.isdisjoint(ORDER)
-    is_own = bool(sources) or not is_from_cluster
+    is_own = bool(sources) or not is_from_cluster or all(finding.media_hash for finding in findings)
     if not sources and not is_from_cluster:
         sources = own.locate_with_markup(value)
     if not sources:  # a plugin, a macro or a snippet wrote it

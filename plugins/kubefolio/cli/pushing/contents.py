@@ -21,7 +21,7 @@ _CIPHERTEXT = re.compile(
     rb"ENC\[AES256_GCM,[^\]\n]*\]"  # SOPS
     rb"|-----BEGIN (AGE ENCRYPTED FILE|PGP MESSAGE)-----[^-]*-----END \1-----"
     rb'|(?<="encrypted":")[A-Za-z0-9+/=]+'  # a history
-    rb"|\bAg[A-D][A-Za-z0-9+/=]{600,}"  # a SealedSecret
+    rb"|(?<![\w+/])Ag[A-D][A-Za-z0-9+/=]{600,}"  # a SealedSecret
 )
 _PRIVATE_SNAPSHOT = re.compile(rb'\W*"schema":\s*\d+,\s*"edition":\s*"private",\s*"example":\s*false')
 _DUMP = re.compile(rb'\W*(?:apiVersion|items|kind)"?\s*:.*?\bkubeletVersion"?\s*:', re.DOTALL)

@@ -22,6 +22,7 @@ from kubefolio.cli.pushing.search import LeakSearch
 from kubefolio.cli.terminal.output import ResultLine
 from kubefolio.config.project import Project
 from kubefolio.privacy.findings import Leak
+from kubefolio.privacy.media.formats import is_media
 from kubefolio.support.terminal import is_owners_terminal
 
 _OURS = re.compile(r"\.schemas/\w+\.json|vendor/(?:kubefolio[^/]*\.(?:whl|tgz)|kubefolio/.*)")
@@ -183,7 +184,10 @@ class _Judge:
         texts = {text.file: text for text in read_published(site, self._unpublished)}
         for file, text in texts.items():
             version = self._unpublished.pop(file)
-            if text.path_words or text.shown.strip():
+            data = self._checkout.read(version.path)
+            if is_media(data):
+                self._texts.append((version, text._replace(media=data)))
+            elif text.path_words or text.shown.strip():
                 self._texts.append((version, text))
 
     def _name_private_file(self, path: str, data: bytes) -> str:

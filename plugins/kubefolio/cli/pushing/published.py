@@ -38,6 +38,8 @@ class PublishedText(NamedTuple):
     """Its path in docs/, if visitors see that."""
     application: str = ""
     """If it's the note for an application's page, the name of that application."""
+    media: bytes = b""
+    """If it's a picture, a PDF or the like, its content."""
 
 
 def read_published(site: SiteVersion, files: Collection[str]) -> Iterator[PublishedText]:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from msgspec import structs
 
-from kubefolio.authoring.mentions import find_mentions_in, split_by_mention
+from kubefolio.authoring.mentions import find_media_mentions, find_mentions_in, split_by_mention
 from kubefolio.authoring.own_texts import read_already_public
 from kubefolio.cli.pushing.contents import read_clear_part
 from kubefolio.cli.pushing.names import PrivateNames
@@ -20,7 +20,7 @@ from kubefolio.config.mkdocs_yml import GATE_PLUGIN
 from kubefolio.config.project import Project
 from kubefolio.config.settings import choose_texts
 from kubefolio.privacy.aliases import has_key, is_key_empty, read_key
-from kubefolio.privacy.findings import CREDENTIALS, Hit, Leak
+from kubefolio.privacy.findings import CREDENTIALS, UNREAD, Hit, Leak
 from kubefolio.privacy.gate import OWN, SIGNATURE, Exempt, Scanner, Search, parse_exempt
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
@@ -29,7 +29,7 @@ from kubefolio.rendering.portfolio.profile import parse_profile
 from kubefolio.support.problems import ignore
 
 _SECRETS = ("value", "private-key", "position", *CREDENTIALS)
-_NOT_NAMES = (*_SECRETS, "script", "unreadable")
+_NOT_NAMES = (*_SECRETS, "script", UNREAD)
 _CODE = (".css", ".js", ".json", ".svg")
 """A class or a key in these can be any word, such as `outline`."""
 
@@ -88,12 +88,13 @@ class LeakSearch:
         for text in texts:
             if not edition.names or (text.application and edition.names.is_hidden(text.application)):
                 continue
-            hits = self._scan(scanner, text.address, text.shown.encode(errors="replace"))
+            hits = self._scan(scanner, text.address, text.media or text.shown.encode(errors="replace"))
             hits = [hit for hit in hits if hit.finding.kind not in _NOT_NAMES]
             leaks = trace(hits, OwnFiles([(text.file, text.words)], search), ())
             values = {leak.value for leak in leaks}
             names = [known for known in searched if known.kind == "name" and known.value in values]
             mentions = find_mentions_in([(text.file, text.path_words, text.words)], names, edition.names)
+            mentions += find_media_mentions(leaks, names, edition.names)
             for leak in split_by_mention(leaks, mentions):
                 if not is_accepted(leak, edition.decisions.text):
                     yield text, leak

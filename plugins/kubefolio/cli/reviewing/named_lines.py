@@ -29,7 +29,7 @@ def find_private_names(
     step = "Change the sentence, or if it's only a word there, accept it in a terminal: kubefolio review"
     mentions = find_mentions(project, private, names)
     in_paths = [] if is_owners_terminal() else [mention.name for mention in mentions if not mention.place.line]
-    for name, place, _, entry, _ in mentions:
+    for name, place, _, entry, *_ in mentions:
         if place.file.endswith(".md") and place.line and entry not in accepted:
             word = f', "{name}"' if is_owners_terminal() else ""
             yield ResultLine(

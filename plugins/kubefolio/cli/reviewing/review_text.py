@@ -11,9 +11,11 @@ from tempfile import TemporaryDirectory
 import click
 import msgspec
 
+from kubefolio.authoring.media import has_media
 from kubefolio.authoring.own_texts import open_own_files
 from kubefolio.cli.engine import load_engine
 from kubefolio.cli.options import CONFIG
+from kubefolio.cli.reviewing.review_files import choose_files, sum_up_files
 from kubefolio.cli.terminal.choices import ask_choice, ask_yes_or_no
 from kubefolio.cli.terminal.output import ResultLine, count, working
 from kubefolio.collect.policy import TRIAL
@@ -21,9 +23,10 @@ from kubefolio.config.overrides import override
 from kubefolio.config.project import Project, load_project
 from kubefolio.pipeline.build import Build
 from kubefolio.privacy.decisions import FILE, write_decisions
-from kubefolio.privacy.findings import Leak, PrivateMention, is_acceptable, write_entry
+from kubefolio.privacy.findings import UNREAD, Leak, PrivateMention, is_acceptable, write_entry
 from kubefolio.privacy.gate import WHY_MISSING
 from kubefolio.privacy.known import KnownValue
+from kubefolio.privacy.media.parts import NO_OCR
 from kubefolio.privacy.tracing import OwnFiles, is_accepted
 from kubefolio.support.errors import KubefolioError
 from kubefolio.support.frozen import frozen
@@ -57,6 +60,8 @@ class Manner:
     """The lines with a name that has no decision are accepted too. `--yes` never does that."""
     suggests_all: bool = False
     """Enter accepts everything but credentials: the owner's site had this text before it had kubefolio."""
+    approves_files: bool = False
+    """All files that the scan can't read are approved without a question. `--yes` never does that."""
 
 
 def review_text(
@@ -74,7 +79,7 @@ def review_text(
     own_files = open_own_files(project, known, decisions)
     # A trial build is slow. But a site with its own theme may have plugins that write what's in none of its files.
     needs_build = not settings.look or manner.repeats or decisions.text or has_mentions or _has_findings(own_files)
-    if not needs_build:
+    if not (needs_build or manner.approves_files or has_media(project)):
         return []
     try:
         leaks = _find_leaks(settings.engine)
@@ -84,21 +89,25 @@ def review_text(
     asks_again = manner.repeats and manner.asks
     settled_entries = () if asks_again else decisions.text
     undecided = [leak for leak in leaks if not is_accepted(leak, settled_entries)]
-    acceptable = [leak for leak in undecided if leak.finding.can_be_accepted]
+    unread = [leak for leak in undecided if leak.finding.kind == UNREAD and leak.finding.can_be_accepted]
+    acceptable = [leak for leak in undecided if leak.finding.can_be_accepted and leak not in unread]
     published = _choose_names(acceptable) if manner.asks else set()
     undecided = [leak for leak in undecided if not (leak.mention and leak.mention.name in published)]
     accepted = _choose([leak for leak in acceptable if leak in undecided], decisions.text, manner)
+    approved = unread if manner.approves_files else []
+    if manner.asks and not approved:
+        approved = choose_files(unread, decisions.text)
 
     entries = _keep_written(decisions.text, leaks, own_files)  # drops those whose value is gone
     entries -= {leak.entry for leak in undecided}  # an earlier yes ends unless the owner repeats it
-    entries |= {leak.entry for leak in accepted}
-    may_save = manner.asks or manner.accepts_in_bulk
+    entries |= {leak.entry for leak in (*accepted, *approved)}
+    may_save = manner.asks or manner.accepts_in_bulk or manner.approves_files
     if may_save and (published or entries != set(decisions.text)):
         names = msgspec.structs.replace(decisions.names, publish=(*decisions.names.publish, *published))
         write_decisions(msgspec.structs.replace(decisions, names=names, text=tuple(sorted(entries))), CONFIG.parent)
-    blocking = [leak for leak in undecided if leak not in accepted]
+    blocking = [leak for leak in undecided if leak not in accepted and leak not in unread]
     saved = [ResultLine("ok", f"Saved {FILE}: published {count(len(published), 'name')} from your own text.")]
-    return [*(saved if published else ()), *_sum_up(accepted, blocking)]
+    return [*(saved if published else ()), *_sum_up(accepted, blocking), *sum_up_files(unread, approved)]
 
 
 def _has_findings(own: OwnFiles) -> bool:
@@ -115,9 +124,12 @@ def _find_leaks(engine: str) -> Sequence[Leak]:
 
 def _keep_written(entries: Collection[str], leaks: Sequence[Leak], own: OwnFiles) -> set[str]:
     """Return the entries whose value is still in the site or in the owner's files."""
+    if any(leak.finding.what == NO_OCR.reason for leak in leaks):  # a value may be in a picture
+        return set(map(str.lower, entries))
     present = {leak.entry for leak in leaks}
     present |= {write_entry(hit.finding.kind, hit.value) for hit in own.hits}
     present |= {entry for entry in entries if entry.startswith("word-")}  # a build may not know the name behind it
+    present |= {entry for entry in entries if entry.startswith("file-")}  # another computer may be unable to read it
     return {entry for entry in map(str.lower, entries) if entry in present or own.locate(entry)}
 
 
@@ -204,7 +216,7 @@ def _ask_about_mention(mention: PrivateMention, earlier: Collection[str]) -> boo
     click.echo(_show_line(mention), err=True)
     question = f'Is "{mention.name}" only a word here, and not the private name?'
     if mention.is_undecided:
-        question = f'Publish this line with "{mention.name}" in it?'
+        question = f'Publish this {"file" if mention.media_hash else "line"} with "{mention.name}" in it?'
     return ask_yes_or_no(question, default=mention.entry in earlier)
 
 
