@@ -14,7 +14,7 @@ from pathlib import Path
 import msgspec
 
 from kubefolio.privacy.decoding import BLOCK, ZIP, decode_wide, read_unpacked, unescape
-from kubefolio.privacy.media.parts import MAX_BYTES, NO_OCR, TOO_LARGE, Part, Text, Unread
+from kubefolio.privacy.media.parts import MAX_BYTES, NO_OCR, TOO_LARGE, Part, Text, UnreadPart
 from kubefolio.support.cache import read_cached, write_cached
 from kubefolio.support.files import cache_folder
 
@@ -34,8 +34,8 @@ _DOCUMENTS_IN_TEXT = (b"{\\rtf", b"%!PS")
 _TAR = re.compile(rb".{257}ustar", re.DOTALL)
 _OF_OFFICE_FILES = frozenset({"[Content_Types].xml", "mimetype"})
 """Word, LibreOffice and the like spread one word over several tags, so a search of their XML misses it."""
-_UNKNOWN = Unread("a video, or another format that the scan doesn't know")
-_OFFICE_FILE = Unread("an Office file")
+_UNKNOWN = UnreadPart("a video, or another format that the scan doesn't know")
+_OFFICE_FILE = UnreadPart("an Office file")
 
 _BASE64_STARTS = (b"base64,", b"iVBORw0KGgo", b"/9j/4")
 """That of a data URL, and those of a PNG and a JPEG, which notebooks and draw.io embed without one."""
@@ -86,7 +86,7 @@ def _read(data: bytes, *, is_whole_file: bool = False) -> Iterator[Part]:
     elif data.startswith(_DOCUMENTS_IN_TEXT):
         yield _OFFICE_FILE
     elif data.startswith(ZIP) or _TAR.match(data):
-        yield from _read_archive(data) if is_whole_file else [Unread("an archive inside another file")]
+        yield from _read_archive(data) if is_whole_file else [UnreadPart("an archive inside another file")]
     elif b"\0" in (text := decode_wide(data)):
         yield _UNKNOWN
     else:
@@ -131,7 +131,7 @@ def _read_inventory(data: bytes) -> Part:
         text = unpacker.decompress(data.split(b"\n", 4)[-1], 16 * BLOCK)
     except zlib.error:
         text = b""
-    return Text(text.decode("utf-8", "replace")) if unpacker.eof else Unread("a damaged or huge objects.inv")
+    return Text(text.decode("utf-8", "replace")) if unpacker.eof else UnreadPart("a damaged or huge objects.inv")
 
 
 def _read_archive(data: bytes) -> Iterator[Part]:
@@ -145,7 +145,7 @@ def _read_archive(data: bytes) -> Iterator[Part]:
                 member = archive.extractfile(entry) if entry.isfile() else None
                 yield from _read(member.read(MAX_BYTES)) if member else ()
     except zipfile.BadZipFile, tarfile.TarError, zlib.error, RuntimeError, EOFError:
-        yield Unread("a damaged archive")
+        yield UnreadPart("a damaged archive")
 
 
 def _read_zip(data: bytes) -> Iterator[Part]:

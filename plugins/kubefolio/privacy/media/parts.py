@@ -23,7 +23,7 @@ class Text(msgspec.Struct, frozen=True, tag=True):
     """For a file inside a text, its SHA-256. A page changes with each build, while the file in it doesn't."""
 
 
-class Unread(msgspec.Struct, frozen=True, tag=True):
+class UnreadPart(msgspec.Struct, frozen=True, tag=True):
     """A file, or a part of one, that may have text that we can't read."""
 
     reason: str
@@ -31,7 +31,7 @@ class Unread(msgspec.Struct, frozen=True, tag=True):
     embedded_hash: str = ""
 
 
-Part = Text | Unread
+Part = Text | UnreadPart
 
-TOO_LARGE = Unread(f"a file of more than {MAX_BYTES >> 20} MiB")
-NO_OCR = Unread("a picture, which needs tesserocr on this system")
+TOO_LARGE = UnreadPart(f"a file of more than {MAX_BYTES >> 20} MiB")
+NO_OCR = UnreadPart("a picture, which needs tesserocr on this system")

@@ -14,7 +14,7 @@ from pypdf import PageObject, PdfReader
 from pypdf.errors import DependencyError, FileNotDecryptedError
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject, TextStringObject
 
-from kubefolio.privacy.media.parts import MAX_MEGAPIXELS, MAX_MEGAPIXELS_IN_PDF, MAX_PAGES, Part, Text, Unread
+from kubefolio.privacy.media.parts import MAX_MEGAPIXELS, MAX_MEGAPIXELS_IN_PDF, MAX_PAGES, Part, Text, UnreadPart
 
 _MAX_DRAWING_BYTES = 32 << 20
 """Of the instructions that draw all pages, which pypdf reads at about a megabyte each second."""
@@ -23,7 +23,7 @@ _MANY_INSTRUCTIONS = 2000
 _INLINE_PICTURE = re.compile(rb"(?:^|\s)BI\s*/[A-Za-z]+[\s/\[][^()]{1,400}?\sID\s")
 _LOSES_CONTENT = ("pypdf.filters", "pypdf._text_extraction._interpreter")
 """pypdf goes on after an error in these modules, and only logs what it has skipped."""
-_DAMAGED = Unread("a damaged PDF")
+_DAMAGED = UnreadPart("a damaged PDF")
 
 
 def read_pdf(data: bytes) -> Iterator[Part]:
@@ -33,7 +33,7 @@ def read_pdf(data: bytes) -> Iterator[Part]:
         try:
             parts.extend(_read_document(PdfReader(BytesIO(data))))
         except FileNotDecryptedError, DependencyError:
-            parts.append(Unread("a PDF that's encrypted, or has pictures in a rare format"))
+            parts.append(UnreadPart("a PDF that's encrypted, or has pictures in a rare format"))
         except Exception:  # noqa: BLE001  # damaged data raises whatever it leads to in pypdf and Pillow
             parts.append(_DAMAGED)
     if any(record.name in _LOSES_CONTENT for record in log):
@@ -56,7 +56,7 @@ def _record_log() -> Iterator[Sequence[logging.LogRecord]]:
 
 def _read_document(reader: PdfReader) -> Iterator[Part]:
     if len(reader.pages) > MAX_PAGES:
-        yield Unread(f"a PDF of more than {MAX_PAGES:,} pages")
+        yield UnreadPart(f"a PDF of more than {MAX_PAGES:,} pages")
         return
     objects = list(_list_objects(reader.trailer))
     dictionaries = [entry for entry in objects if isinstance(entry, DictionaryObject)]
@@ -64,7 +64,7 @@ def _read_document(reader: PdfReader) -> Iterator[Part]:
     pictures = _select_pictures(streams)
     megapixels = [_get(picture, "/Width") * _get(picture, "/Height") / 1e6 for picture in pictures]
     if max(megapixels, default=0) > MAX_MEGAPIXELS or sum(megapixels) > MAX_MEGAPIXELS_IN_PDF:
-        yield Unread("a PDF with too many pixels")
+        yield UnreadPart("a PDF with too many pixels")
         return
 
     yield Text("\n".join(entry for entry in objects if isinstance(entry, TextStringObject)))
@@ -73,9 +73,9 @@ def _read_document(reader: PdfReader) -> Iterator[Part]:
             yield Text(stream.get_data().decode("utf-8", "replace"))
     yield from _read_pages(reader.pages, [stream for stream in streams if _get(stream, "/Subtype") == "/Form"])
     if any("/EF" in entry for entry in dictionaries):
-        yield Unread("a PDF with an attachment")
+        yield UnreadPart("a PDF with an attachment")
     if any(map(_hides_its_letters, dictionaries)):
-        yield Unread("a PDF with a font that doesn't tell its letters")
+        yield UnreadPart("a PDF with a font that doesn't tell its letters")
     if pictures:
         from kubefolio.privacy.media.pictures import read_pixels, to_grey  # noqa: PLC0415  # a CV needs no OCR
 
@@ -122,16 +122,16 @@ def _read_pages(pages: Sequence[PageObject], forms: Sequence[StreamObject]) -> I
         instructions = _read_instructions(drawing)
         size += len(instructions)
         if size > _MAX_DRAWING_BYTES:
-            yield Unread(f"a PDF with more than {_MAX_DRAWING_BYTES >> 20} MiB of drawings")
+            yield UnreadPart(f"a PDF with more than {_MAX_DRAWING_BYTES >> 20} MiB of drawings")
             return
         if _INLINE_PICTURE.search(instructions):
-            yield Unread("a PDF with an inline picture")
+            yield UnreadPart("a PDF with an inline picture")
     for page in pages:
         text = page.extract_text()
         yield Text(text)
         # Some printer drivers turn each letter into its outline.
         if not text.strip() and _measure_drawing(page) > _MANY_INSTRUCTIONS:
-            yield Unread("a PDF with a page that only has drawings")
+            yield UnreadPart("a PDF with a page that only has drawings")
 
 
 def _read_instructions(drawing: DictionaryObject) -> bytes:

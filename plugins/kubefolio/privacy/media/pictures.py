@@ -14,7 +14,7 @@ from kubefolio.privacy.media.parts import (
     NO_OCR,
     Part,
     Text,
-    Unread,
+    UnreadPart,
 )
 
 _FORMATS = ("PNG", "JPEG", "GIF", "WEBP", "AVIF", "TIFF", "BMP", "ICO")
@@ -35,7 +35,7 @@ def read_picture(data: bytes) -> Iterator[Part]:
     except Image.DecompressionBombError:
         parts = [_refuse_size(MAX_MEGAPIXELS)]
     except Exception:  # noqa: BLE001  # each of Pillow's decoders has errors of its own for damaged data
-        parts = [Unread("a damaged picture")]
+        parts = [UnreadPart("a damaged picture")]
     yield from parts
 
 
@@ -44,7 +44,7 @@ def _read_frames(picture: Image.Image) -> Iterator[Part]:
     frames = 1 if picture.format == "MPO" else getattr(picture, "n_frames", 1)
     limit = MAX_MEGAPIXELS_WEBP_AVIF if picture.format in ("WEBP", "AVIF") else MAX_MEGAPIXELS
     if frames > MAX_PAGES:
-        yield Unread(f"an animation of more than {MAX_PAGES:,} frames")
+        yield UnreadPart(f"an animation of more than {MAX_PAGES:,} frames")
         return
     previous = None
     for _, frame in zip(range(frames), ImageSequence.Iterator(picture), strict=False):
@@ -61,10 +61,10 @@ def _read_frames(picture: Image.Image) -> Iterator[Part]:
         previous = grey
 
 
-def _refuse_size(megapixels: int, *, is_animated: bool = False) -> Unread:
+def _refuse_size(megapixels: int, *, is_animated: bool = False) -> UnreadPart:
     if is_animated:
-        return Unread(f"an animation of more than {megapixels} megapixels in all")
-    return Unread(f"a picture of more than {megapixels} megapixels")
+        return UnreadPart(f"an animation of more than {megapixels} megapixels in all")
+    return UnreadPart(f"a picture of more than {megapixels} megapixels")
 
 
 def to_grey(picture: Image.Image) -> Image.Image:
