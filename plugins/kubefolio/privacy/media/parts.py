@@ -8,8 +8,8 @@ MAX_PAGES = 1000
 """Of a PDF, and the frames of an animation."""
 MAX_MEGAPIXELS = 80
 """Of a picture with all its frames. With these limits, reading a file takes less than 1 GiB."""
-MAX_MEGAPIXELS_WEBP_AVIF = 40
-"""Their decoders hold several copies of a picture."""
+MAX_COPIED_MEGAPIXELS = 40
+"""Of a WebP, an AVIF or one picture in a PDF, whose decoders hold several copies of it."""
 MAX_MEGAPIXELS_IN_PDF = 1000
 """Of all pictures in one PDF, which are read one after the other."""
 

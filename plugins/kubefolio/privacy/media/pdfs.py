@@ -10,11 +10,18 @@ from io import BytesIO
 from logging.handlers import BufferingHandler
 from typing import Any
 
-from pypdf import PageObject, PdfReader
-from pypdf.errors import DependencyError, FileNotDecryptedError
+from pypdf import PageObject, PdfReader, apply_configuration
+from pypdf.errors import DependencyError, FileNotDecryptedError, LimitReachedError
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject, TextStringObject
 
-from kubefolio.privacy.media.parts import MAX_MEGAPIXELS, MAX_MEGAPIXELS_IN_PDF, MAX_PAGES, Part, Text, UnreadPart
+from kubefolio.privacy.media.parts import (
+    MAX_COPIED_MEGAPIXELS,
+    MAX_MEGAPIXELS_IN_PDF,
+    MAX_PAGES,
+    Part,
+    Text,
+    UnreadPart,
+)
 
 _MAX_DRAWING_BYTES = 32 << 20
 """Of the instructions that draw all pages, which pypdf reads at about a megabyte each second."""
@@ -23,17 +30,23 @@ _MANY_INSTRUCTIONS = 2000
 _INLINE_PICTURE = re.compile(rb"(?:^|\s)BI\s*/[A-Za-z]+[\s/\[][^()]{1,400}?\sID\s")
 _LOSES_CONTENT = ("pypdf.filters", "pypdf._text_extraction._interpreter")
 """pypdf goes on after an error in these modules, and only logs what it has skipped."""
+_MAX_PICTURE_BYTES = MAX_COPIED_MEGAPIXELS * 4_100_000
+_LIMITS: dict[str, Any] = dict.fromkeys(("image_maximum_buffer_size", "zlib_maximum_output_length"), _MAX_PICTURE_BYTES)
+"""pypdf's own are too low for a scanned page."""
+_TOO_COMPLEX = UnreadPart("a PDF with very large drawings")
 _DAMAGED = UnreadPart("a damaged PDF")
 
 
 def read_pdf(data: bytes) -> Iterator[Part]:
     """Yield the texts in a PDF, and each reason why a part of it can't be read."""
     parts: list[Part] = []
-    with _record_log() as log, warnings.catch_warnings(action="ignore"):
+    with _record_log() as log, warnings.catch_warnings(action="ignore"), apply_configuration(**_LIMITS):
         try:
             parts.extend(_read_document(PdfReader(BytesIO(data))))
         except FileNotDecryptedError, DependencyError:
             parts.append(UnreadPart("a PDF that's encrypted, or has pictures in a rare format"))
+        except LimitReachedError:
+            parts.append(_TOO_COMPLEX)
         except Exception:  # noqa: BLE001  # damaged data raises whatever it leads to in pypdf and Pillow
             parts.append(_DAMAGED)
     if any(record.name in _LOSES_CONTENT for record in log):
@@ -63,7 +76,7 @@ def _read_document(reader: PdfReader) -> Iterator[Part]:
     streams = [entry for entry in dictionaries if isinstance(entry, StreamObject)]
     pictures = _select_pictures(streams)
     megapixels = [_get(picture, "/Width") * _get(picture, "/Height") / 1e6 for picture in pictures]
-    if max(megapixels, default=0) > MAX_MEGAPIXELS or sum(megapixels) > MAX_MEGAPIXELS_IN_PDF:
+    if max(megapixels, default=0) > MAX_COPIED_MEGAPIXELS or sum(megapixels) > MAX_MEGAPIXELS_IN_PDF:
         yield UnreadPart("a PDF with too many pixels")
         return
 
@@ -122,7 +135,7 @@ def _read_pages(pages: Sequence[PageObject], forms: Sequence[StreamObject]) -> I
         instructions = _read_instructions(drawing)
         size += len(instructions)
         if size > _MAX_DRAWING_BYTES:
-            yield UnreadPart(f"a PDF with more than {_MAX_DRAWING_BYTES >> 20} MiB of drawings")
+            yield _TOO_COMPLEX
             return
         if _INLINE_PICTURE.search(instructions):
             yield UnreadPart("a PDF with an inline picture")

@@ -8,8 +8,8 @@ from PIL import Image, ImageOps, ImageSequence
 
 from kubefolio.privacy.media.ocr import has_ocr, recognise
 from kubefolio.privacy.media.parts import (
+    MAX_COPIED_MEGAPIXELS,
     MAX_MEGAPIXELS,
-    MAX_MEGAPIXELS_WEBP_AVIF,
     MAX_PAGES,
     NO_OCR,
     Part,
@@ -21,8 +21,8 @@ _FORMATS = ("PNG", "JPEG", "GIF", "WEBP", "AVIF", "TIFF", "BMP", "ICO")
 """What browsers show. Pillow knows more, and would run Ghostscript for one of them."""
 _MIN_SIDE = 6
 """No letter can be read in fewer pixels."""
-_MIN_PHOTO_SIDE = 1500
-"""A JPEG that has twice as many pixels each way is a photo, which is read at a smaller size."""
+_MIN_PHOTO_SIDE = 3000
+"""A JPEG that's this large is a photo, which is read at half its size."""
 _BACKDROP = 150
 """The grey behind what's transparent. Both black and white text stand out from it."""
 
@@ -42,7 +42,7 @@ def read_picture(data: bytes) -> Iterator[Part]:
 def _read_frames(picture: Image.Image) -> Iterator[Part]:
     # The further frames of a phone's JPEG are its depth map and the like, which no browser shows.
     frames = 1 if picture.format == "MPO" else getattr(picture, "n_frames", 1)
-    limit = MAX_MEGAPIXELS_WEBP_AVIF if picture.format in ("WEBP", "AVIF") else MAX_MEGAPIXELS
+    limit = MAX_COPIED_MEGAPIXELS if picture.format in ("WEBP", "AVIF") else MAX_MEGAPIXELS
     if frames > MAX_PAGES:
         yield UnreadPart(f"an animation of more than {MAX_PAGES:,} frames")
         return
@@ -52,7 +52,8 @@ def _read_frames(picture: Image.Image) -> Iterator[Part]:
             yield _refuse_size(limit, is_animated=frames > 1)
             return
         full_size = frame.size
-        frame.draft("L", (_MIN_PHOTO_SIDE, _MIN_PHOTO_SIDE))
+        if min(full_size) >= _MIN_PHOTO_SIDE:
+            frame.draft("L", (frame.width // 2, frame.height // 2))  # only a JPEG can do this
         is_photo = frame.size != full_size
         grey = to_grey(frame)
         ImageOps.exif_transpose(grey, in_place=True)
