@@ -20,6 +20,8 @@ DATABASE = [
     database("main"),
     pod("web/main-1", "Cluster/main", pod_spec("ghcr.io/cloudnative-pg/postgresql:17.7")),
 ]
+OTEL = "otel/opentelemetry-collector-contrib:0.130.0"
+COLLECTOR = ("opentelemetry-collector", "0.130.0")
 UPLOAD = job("upload", "rclone/rclone:1.71.0")
 GATEWAY_API = "https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/standard-install.yaml"
 CERT_MANAGER = "https://github.com/cert-manager/cert-manager/releases/download/v1.18.2/cert-manager.yaml"
@@ -63,6 +65,12 @@ def with_sidecar(image, sidecar):
         ("shop", with_sidecar("python:3.13", "cloudflare/cloudflared:2025.1.0"), (None, "")),
         ("sso", [*DATABASE, *program("web/sso", "oauth2-proxy/oauth2-proxy:v7.9.0")], ("oauth2-proxy", "v7.9.0")),
         ("renovate", [*program("web/cache", "redis:8"), job("run", "renovate/renovate:41.1")], ("renovate", "41.1")),
+        ("renovate-bot", [*program("web/kv", "redis:8"), job("run", "renovate/renovate:41.1")], ("renovate", "41.1")),
+        ("shop-db", [*DATABASE, job("migrate", "me/shop:1.2")], POSTGRESQL),
+        ("wordpress-mysql", with_sidecar("wordpress:6.8", "mysql:8.4"), ("wordpress", "6.8")),
+        ("telemetry", [*program("web/in", OTEL), *program("web/kv", "redis:8")], COLLECTOR),
+        ("telemetry", with_sidecar(OTEL, "nginx:1.27.3"), COLLECTOR),
+        ("files", with_sidecar("rclone/rclone:1.71.0", "nginx:1.27.3"), ("rclone", "1.71.0")),
         ("vault-backup", [job("save", "hashicorp/vault:1.20.4")], (None, "")),
         ("rclone", [UPLOAD], ("rclone", "1.71.0")),
     ],

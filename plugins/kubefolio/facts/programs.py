@@ -19,9 +19,10 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.software import find_known
 
-_PROXIES = frozenset({"gluetun", "oauth2"})
+_PROXIES = frozenset({"collector", "gluetun", "oauth2"})
+"""Words in the names of images that pass on a program's requests or telemetry. They may have a database themselves."""
 _ATTENDANTS = frozenset(
-    {"collector", "exporter", "init", "pgbouncer", "rbac", "reloader", "sidecar"}
+    {"exporter", "init", "pgbouncer", "rbac", "reloader", "sidecar"}
     | {"backup", "barman", "litestream", "pgbackrest", "rclone", "restic", "wal", "walg"}
 )
 """Words in the names of images that watch, feed or back up another program."""
@@ -32,6 +33,9 @@ _CHORE_TOOLS = frozenset({"borgmatic", "kopia", "rclone", "restic", "velero"})
 class _Container(Protocol):
     @property
     def image(self) -> str: ...
+
+    @property
+    def is_sidecar(self) -> bool: ...
 
 
 class _Role(IntEnum):
@@ -65,8 +69,14 @@ def select_deciding[Container: _Container](
     jobs = [job for job in jobs if not is_client(job.image, name)]
     if not (running or has_unseen_program):
         return _without_helpers(jobs, names)
-    own_jobs = [job for job in jobs if is_own_image(job.image, names) and _is_program(job.image, names)]
+    own_jobs = [job for job in jobs if _is_own_job(job.image, names)]
     return own_jobs if own_jobs and _only_serve_a_job(running, names) else running
+
+
+def _is_own_job(image: str, names: Sequence[str]) -> bool:
+    """Return whether a job runs what an application is named after, as in `renovate-bot`, but not in `shop-db`."""
+    is_mentioned = is_in_name(image, names[0]) and not is_store(names[0])
+    return (is_mentioned or is_own_image(image, names)) and _is_program(image, names)
 
 
 def _only_serve_a_job(running: Sequence[_Container], names: Sequence[str]) -> bool:
@@ -120,13 +130,19 @@ def _find_role(image: str, names: Sequence[str]) -> _Role:
 
 def _is_program(image: str, names: Sequence[str]) -> bool:
     """Return whether an image is no helper, and more than a shell or a web server for the owner's files."""
-    program = parse_image(image).name
-    is_general = program in RUNTIMES and not is_own_image(image, names)
-    return _find_role(image, names) is _Role.PROGRAM and not is_general
+    return _find_role(image, names) is _Role.PROGRAM and not _is_general(image, names)
+
+
+def _is_general(image: str, names: Sequence[str]) -> bool:
+    return parse_image(image).name in RUNTIMES and not is_own_image(image, names)
 
 
 def _without_helpers[Container: _Container](containers: Sequence[Container], names: Sequence[str]) -> list[Container]:
     """Return the containers with the first role that any has. Databases stay beside a program, as it may be a tool."""
+    leading = (container.image for container in containers if not container.is_sidecar)
+    if all(_find_role(image, names) is not _Role.PROGRAM for image in leading):
+        # A shell or a web server after rclone serves that, and not the other way round.
+        containers = [each for each in containers if not (each.is_sidecar and _is_general(each.image, names))]
     roles = {container.image: _find_role(container.image, names) for container in containers}
     first = min(roles.values(), default=_Role.PROGRAM)
     if _is_named_after_its_store(names[0], roles):
@@ -139,8 +155,7 @@ def _without_helpers[Container: _Container](containers: Sequence[Container], nam
 
 
 def _is_named_after_its_store(name: str, roles: Mapping[str, _Role]) -> bool:
-    """Return whether an application is its database, as `shop-db` is, and not the pgAdmin beside that."""
+    """Return whether an application is its database, as `shop-db` is, unlike `wordpress-mysql` with WordPress."""
     if _Role.STORE not in roles.values() or not is_store(name.rpartition("-")[2]):
         return False
-    programs = (parse_image(image).name for image, role in roles.items() if role is _Role.PROGRAM)
-    return not any(is_same_name(program, name) for program in programs)
+    return not any(is_in_name(image, name) for image, role in roles.items() if role is _Role.PROGRAM)

@@ -29,6 +29,8 @@ class RunningImage:
     subject: Reference
     is_pending: bool = False
     """Whether the workload has pods, but none has started."""
+    is_sidecar: bool = False
+    """Whether it comes after another container in its workload."""
 
 
 @dataclass(eq=False)

@@ -84,10 +84,12 @@ def _list_of_workload(workload: Workload, pods: Sequence[Pod]) -> Iterator[Runni
     pods = [pod for pod in pods if not pod.is_finished and pod.is_terminating is not True]
     serving = [pod for pod in pods if pod.ready] or [pod for pod in pods if pod.phase == "Running"]
     variants = {pod.images: pod for pod in serving}.values()  # most replicas run the same
+    subject = Reference.to(workload.kind, workload)
+    is_pending = bool(pods) and not serving
     for position, container in enumerate(workload.containers):
         others = (_find_other_image(workload, position, pod) for pod in variants)
         image = next(filter(None, others), container.image)
-        yield RunningImage(image, container.image, Reference.to(workload.kind, workload), bool(pods) and not serving)
+        yield RunningImage(image, container.image, subject, is_pending, is_sidecar=position > 0)
 
 
 def _find_other_image(workload: Workload, position: int, pod: Pod) -> str:

@@ -29,6 +29,8 @@ class DeclaredContainer(NamedTuple):
     workload: str = ""
     name: str = ""
     is_job: bool = False
+    is_sidecar: bool = False
+    """Whether it comes after another container in its workload."""
 
 
 def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[DeclaredContainer]:
@@ -38,12 +40,12 @@ def list_containers(objects: Sequence[Obj], kinds: frozenset[str]) -> list[Decla
         is_hook = obj.annotations.keys() & {"helm.sh/hook", "argocd.argoproj.io/hook"}
         if obj.kind not in kinds or is_hook:
             continue
+        is_job = obj.kind in SHORT_LIVED
         for spec in pod_specs(obj):
-            for container in mappings(spec.get("containers")):
+            for position, container in enumerate(mappings(spec.get("containers"))):
                 image = read_image(container.get("image"))
-                containers.append(
-                    DeclaredContainer(image, obj.name, string(container.get("name")), obj.kind in SHORT_LIVED)
-                )
+                name = string(container.get("name"))
+                containers.append(DeclaredContainer(image, obj.name, name, is_job, is_sidecar=position > 0))
     return containers
 
 
