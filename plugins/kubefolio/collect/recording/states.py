@@ -6,6 +6,7 @@ from collections import defaultdict
 
 from msgspec.structs import replace
 
+from kubefolio.collect.recording.misread import COUNTING, list_misread
 from kubefolio.facts.base import Missing, attempt
 from kubefolio.facts.factset import FactSet, cluster_of
 from kubefolio.facts.gaps import NEWER_KINDS, find_gap
@@ -13,7 +14,7 @@ from kubefolio.facts.image import parse_image
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import APPLICATION_FIELDS, WORKLOAD_FIELDS, known_gitops_applications, seen
 from kubefolio.facts.past.delivery_history import record_deployments
-from kubefolio.facts.past.history import SOME, History, State, Values, align_versions, find_counterpart
+from kubefolio.facts.past.history import SOME, History, State, Values, align_versions
 from kubefolio.facts.past.traffic_history import record_traffic
 from kubefolio.facts.past.uptime_history import record_all_uptime
 from kubefolio.facts.track_record import record_samples
@@ -23,7 +24,6 @@ from kubefolio.measures.days import record_ranges, round_down
 from kubefolio.measures.recovery import record_recovery
 from kubefolio.model.applications import Application, list_copies, may_have_dead_end
 from kubefolio.model.declared import list_broken_files, list_unread
-from kubefolio.model.ignored import list_ignored
 from kubefolio.model.stack import SYSTEM
 from kubefolio.model.track_record import find_track_record
 from kubefolio.model.verdict import Shown
@@ -33,7 +33,6 @@ from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.checks.statements import Proof, try_statements
 
-_IGNORED = "ignored"
 GAP_MIN = 60
 """Up to this many minutes without data, a day without an outage counts as up: Prometheus restarts too."""
 
@@ -66,7 +65,7 @@ def take_state(facts: FactSet, catalogue: Catalogue = CATALOGUE, last: State | N
         traffic=record_traffic(facts.queries, last),
         track_record=record_samples(record.past) if record and record.past else None,
         gaps=None if versions is None else _list_gaps(facts),
-        counting={"ignored": "left out"} if versions is not None and has_only_git(facts) else None,
+        counting=None if versions is None else COUNTING,
     )
     return _keep_unseen(state, last) if state.gaps and last else state
 
@@ -147,7 +146,7 @@ def _list_regrouped(page_data: PageData, last: State | None) -> Values | None:
     for each in page_data.facts.corrections:
         _, original_name = each.application
         corrections[each.name or original_name] = each
-    pairs = _list_miscounted(page_data.facts, last) if last else {}
+    pairs = list_misread(page_data, last) if last else {}
     for application in page_data.application_pages:
         for unit in application.joined:
             if unit.has_page and unit.name != application.name:
@@ -160,20 +159,6 @@ def _list_regrouped(page_data: PageData, last: State | None) -> Values | None:
         is_suite = application.software and application.software.id in SUITES
         if is_suite or (correction and correction.image):  # its version has another meaning than it once had
             pairs[f"{application.name} ({application.name})"] = "stated"
-    return pairs
-
-
-def _list_miscounted(facts: FactSet, last: State) -> Values:
-    """Return a pair for each ignored application that an earlier release recorded. It was never there to be removed.
-
-    One that the owner has begun to ignore since is really gone.
-    """
-    pairs: Values = {}
-    for application in list_ignored(facts):
-        pair = f"{application.name} ({application.name})"
-        was_miscounted = not last.counting and find_counterpart(application.name, last)
-        if was_miscounted or (last.regrouped or {}).get(pair) == _IGNORED:  # lines of one day are joined later
-            pairs[pair] = _IGNORED
     return pairs
 
 

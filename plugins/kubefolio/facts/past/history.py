@@ -78,7 +78,7 @@ class State(Dated, frozen=True, omit_defaults=True):
     gaps: Values | None = None
     """The kinds and the parts of Git that weren't read and may hide applications, each with its extent."""
     counting: Values | None = None
-    """How applications in Git were counted. Lines without `ignored` may have some that their deployer ignores."""
+    """How applications were read. A state without it may have ignored applications, and versions of helpers."""
 
 
 GROUPS = tuple(name for name in State.__struct_fields__ if name not in ("at", "cluster", "unknown"))
