@@ -56,6 +56,8 @@ def names(git):
         (flux(ignore="/apps/pantry/"), ["wiki"]),
         (flux(ignore="/*\n!/clusters\n!/apps/wiki/"), ["wiki"]),
         (flux(ignore="/pantry/"), BOTH),
+        (flux(ignore="/*\n!/clusters\n!/${FOLDER}"), BOTH),
+        (flux(sparseCheckout=["clusters", "${FOLDER}"]), BOTH),
         (flux(sparseCheckout=["clusters", "./apps/wiki"]), ["wiki"]),
         (flux() | {"apps/.sourceignore": "/pantry"}, ["wiki"]),
         (flux() | {"clusters/.sourceignore": "pantry"}, BOTH),
@@ -114,6 +116,11 @@ def test_what_was_hidden_stays_out_of_public_facts(world, hidden):
     git = world(flux(ignore="pantry") | {"apps/pantry/all.yaml": program("pantry", "acme/mealie")})
     assert [each.name for each in git.repository.ignored] == ["pantry"]
     assert b"pantry" not in encode_snapshot(public(as_facts(git), names=Choice(others="publish", hide=(hidden,))))
+
+
+def test_what_would_run_discreet_software_stays_out_of_public_facts(world):
+    git = world(flux(ignore="pantry") | {"apps/pantry/all.yaml": program("pantry", "linuxserver/qbittorrent")})
+    assert b"pantry" not in encode_snapshot(public(as_facts(git), names=Choice(others="publish")))
 
 
 @pytest.mark.slow

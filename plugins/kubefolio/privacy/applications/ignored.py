@@ -3,6 +3,7 @@
 from kubefolio.facts.factset import FactSet
 from kubefolio.facts.repository import IgnoredApplication
 from kubefolio.model.ignored import list_ignored, with_ignored
+from kubefolio.privacy.applications.discreet import names_unchosen
 from kubefolio.privacy.names import Names
 
 
@@ -18,4 +19,7 @@ def is_public(application: IgnoredApplication, names: Names) -> bool:
 
 
 def _is_hidden(application: IgnoredApplication, names: Names) -> bool:
-    return names.hides(application.namespace, application.name) or any(map(names.is_hidden, application.other_names))
+    if names.hides(application.namespace, application.name) or any(map(names.is_hidden, application.other_names)):
+        return True
+    # Its images aren't in the facts, so nothing else tells that it would run discreet software.
+    return any(names_unchosen(name, names.decisions, names.discreet) for name in application.other_names)

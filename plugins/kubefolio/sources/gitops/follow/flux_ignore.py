@@ -21,6 +21,8 @@ class IgnoreRules:
     def __init__(self, repo: Repo, source_spec: Body, root: str) -> None:
         """Take the spec of a Flux source, and the repository's folder that its artifact is made from."""
         self._root = root
+        # A variable without a value in Git may stand for any folder, so nothing is known to be left out.
+        source_spec = {key: value for key, value in source_spec.items() if "${" not in str(value)}
         self._checked_out = [join(root, path) or "" for path in strings(source_spec.get("sparseCheckout"))]
         self._rules: list[tuple[str, list[str]]] = []
         """Each folder with the rules that are relative to it, the strongest last."""
