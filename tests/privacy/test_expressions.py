@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from tests.claims.test_software import make_site
+from tests.claims.test_software import agent, make_site
 
 SHOWN = (
     "length(daemon_sets[?name=='cilium'])",
@@ -15,6 +15,8 @@ SHOWN = (
 WITHHELD = (
     "length(daemon_sets[?contains(name, 'zebra')])",
     "length(daemon_sets[?contains(name, 'sonarr')])",
+    "length(daemon_sets[?starts_with(name, 'family')])",
+    "length(daemon_sets[?contains(name, 'family-photos')])",
     "length(pods[?node=='thorin'])",
     'length(pods[?contains(`["quagga"]`, node)])',
     "length(pods[?node=='files.home.net'])",
@@ -25,7 +27,8 @@ WITHHELD = (
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_cache")
 def test_only_the_private_site_shows_an_expression_with_a_private_word(tmp_path):
-    site = make_site(tmp_path, "names: {alias: [zebra]}", measures="measures.yml")
+    hidden = agent("family-photos", "r.example/x:1", namespace="okapi")
+    site = make_site(tmp_path, "names: {alias: [zebra], hide: [okapi]}", *hidden, measures="measures.yml")
     expressions = (*SHOWN, *WITHHELD)
     computed = [
         {"id": f"own.m{number}", "title": "Mine", "definition": "A count.", "value": value}

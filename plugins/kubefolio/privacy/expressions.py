@@ -9,12 +9,13 @@ from kubefolio.privacy.columns import list_columns
 from kubefolio.privacy.gate import Search
 from kubefolio.privacy.hosts import Publisher
 from kubefolio.privacy.known import KnownValue
-from kubefolio.privacy.names import Names, ordinary
+from kubefolio.privacy.names import Names
 from kubefolio.privacy.shipped import is_on_our_pages
 
 _QUOTED = re.compile(r"""(['"`])((?:\\.|(?!\1).)*)\1""", re.DOTALL)
-_TERM = re.compile(r"\w+(?:[.:]\w+)*")
-"""A word, or a whole host, address or version."""
+_TERM = re.compile(r"\w+(?:[-.:/@]+\w+)*")
+"""A whole name, host, address or image. It may be private even if each of its words is an everyday one."""
+_JSON_CONSTANT = re.compile(r"\d+|true|false|null")
 
 
 class PublicExpressions:
@@ -27,13 +28,12 @@ class PublicExpressions:
         self._known_values = tuple(known_values)
 
     @cached_property
-    def _public_terms(self) -> set[str]:
+    def _public_text(self) -> str:
         texts: set[str] = set()
         for facts in self._public:
             for column in list_columns(without_named_kinds(facts)):
                 texts.update(column.texts)
-        text = "\n".join(texts).lower()
-        return {*_TERM.findall(text), *re.findall(r"\w+", text)}
+        return "\n".join(texts)
 
     @cached_property
     def _search(self) -> Search:
@@ -46,7 +46,10 @@ class PublicExpressions:
         return all(self._is_public(text) for _quote, text in _QUOTED.findall(expression))
 
     def _is_public(self, text: str) -> bool:
-        if self._names.mask(text) != text:
-            return False
-        words = (term for term in _TERM.findall(text.lower()) if not term.isdigit())
-        return all(word in ordinary() or word in self._public_terms or is_on_our_pages(word) for word in words)
+        return self._names.mask(text) == text and all(map(self._is_public_term, _TERM.findall(text)))
+
+    def _is_public_term(self, term: str) -> bool:
+        if _JSON_CONSTANT.fullmatch(term) or re.search(rf"\b{re.escape(term)}\b", self._public_text):
+            return True
+        # Kubernetes writes a state such as `Failed` with a capital, and the name of an object without.
+        return term[0].isupper() and is_on_our_pages(term.lower())
