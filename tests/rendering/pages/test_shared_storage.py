@@ -77,6 +77,7 @@ CASES = {
     "folders of a share": ([nfs("/tank/films"), nfs("/tank/music"), nfs("/tank")], (12, 12, 12), 12),
     "a folder that declares more than its share": ([nfs("/tank/films"), nfs("/tank")], (12, 1), 12),
     "a provisioner's root": ([nfs("/tank/pvc-1"), nfs("/tank/pvc-2"), nfs("/tank")], (4, 5, 1), 9),
+    "a folder for each claim": ([smb("//nas/data", subDir="${pvc.metadata.namespace}")] * 2, (1, 2), 3),
     "a longer name": ([nfs("/tank"), nfs("/tank2"), nfs("/Tank")], (1, 2, 4), 7),
     "other servers": ([nfs("/tank"), nfs("/tank", "attic.example.org"), nfs("/tank", "fd00::1")], (1, 2, 4), 7),
     "a host path": ([{"hostPath": {"path": path}} for path in ("/mnt/a", "/mnt/a/b", "/mnt/c")], (2, 2, 4), 6),

@@ -20,6 +20,8 @@ from kubefolio.model.declared import group_by_cluster
 _Path = tuple[str, ...]
 """A server or a storage system, and then the folders on it."""
 _SEPARATOR = re.compile(r"[/\\]")
+_PER_CLAIM = re.compile(r"\$\{pvc?\.metadata\.")
+"""The drivers for NFS and SMB fill this in when they mount a volume, so equal addresses are different folders."""
 
 
 class SizeCounter:
@@ -98,6 +100,8 @@ def _locate(volume: Volume, cluster: str) -> _Path:
     location = volume.location
     if location is None:
         return (f"{cluster} {volume.handle[0]}", *volume.handle[1:]) if volume.handle else ()
+    if _PER_CLAIM.search(location.address):
+        return ()
     if location.kind == "SMB":  # it ignores the case of names
         server, *folders = _split(location.address.lower()) or ("",)
     elif location.kind == "NFS":
