@@ -235,3 +235,15 @@ def test_the_data_in_volumes_adds_up_and_counts_a_volume_of_two_applications_onc
         "System (outside pods)": "",
         "Cluster": "23.3 GiB",
     }
+
+
+def test_an_application_in_another_cluster_is_not_said_to_lack_pods():
+    objects = list_objects("shop", [container()])
+    namespace = objects[0]["metadata"]["namespace"]
+    status = {"resources": [{"group": "apps", "kind": "Deployment", "namespace": namespace, "name": "shop"}]}
+    for name, cluster in (("shop", "in-cluster"), ("wiki", "attic")):
+        destination = {"name": cluster, "namespace": namespace}
+        spec = {"source": {"repoURL": "https://example.org/a.git"}, "destination": destination}
+        objects.append(thing("argoproj.io/v1alpha1", "Application", f"argocd/{name}", spec, status=status))
+    page = show(add_week(read_objects([node("ash"), *objects])))
+    assert list(read_rest(page)) == ["1 application in another cluster", "System (outside pods)", "Cluster"]

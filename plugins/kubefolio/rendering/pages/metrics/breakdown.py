@@ -103,12 +103,15 @@ class Breakdown:
         listed = []
         others = []
         idle = []
+        remote = []
         for application in self._page_data.application_pages:
             amounts = {resource: column.get(application) for resource, column in columns.items()}
             part = _Part("", application.pods, amounts, self._data.list_own([application]))
             is_used = list_running(part.pods) or any(amount and amount.value for amount in amounts.values())
             if application in ranking.applications:
                 listed.append(part)
+            elif application.gitops and not application.is_local:
+                remote.append(application)
             elif is_used or self._page_data.facts.pods.gap(application.namespace):
                 others.append(part)
             elif application not in self._page_data.apart:
@@ -120,6 +123,9 @@ class Breakdown:
             self._join(trn("{count} other application", "{count} other applications", len(others)), others),
             self._join(without_pods, idle),
         ]
+        if remote:
+            title = trn("{count} application in another cluster", "{count} applications in other clusters", len(remote))
+            rest.append(_Part(title, (), {}))
         if self._has_all_pods:
             rest += (part for part in self._list_unowned() if part.pods)
         if DISK in ranking.resources:
