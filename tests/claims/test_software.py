@@ -122,6 +122,18 @@ def test_verdicts(objects, expected):
     assert judge(BOTH, read_objects(objects)) == expected
 
 
+def test_a_remark_that_nothing_checks_is_no_part_of_the_sentence():
+    (claim,) = parse_ledger("- runs: Istio (ambient mode)\n", "claims.yml").claims
+    assert claim.sentence == "runs Istio"
+
+
+@pytest.mark.parametrize(
+    "claim", ["runs: etcd", "runs: Hubble", "runs: Gateway API", "does_not_run: SOPS", "does_not_run: WireGuard"]
+)
+def test_software_that_needs_no_pod_is_not_known_to_be_absent(claim):
+    assert judge(f"- {claim}\n", cluster()) == ["cannot-tell"]
+
+
 def test_claims_also_name_what_nodes_report():
     claims = "- runs: Talos\n- runs: Kubernetes\n- runs: Ubuntu\n- runs: kubeadm\n"
     assert judge(claims, cluster()) == ["holds", "holds", "fails", "cannot-tell"]
@@ -165,6 +177,9 @@ def test_mistakes_are_named_at_their_line(claim, message):
         ("Calico doesn't replace kube-proxy.", []),
         ("It runs Longhorn backups.", []),
         ("I used to run Flannel.", []),
+        ("iscsid doesn't run on Talos.", []),
+        ("No node runs kube-proxy.", []),
+        ("Nothing runs Flannel.", []),
     ],
 )
 def test_sentences_get_a_proposal(sentence, expected):
@@ -236,3 +251,31 @@ def test_software_that_only_a_hidden_application_runs_stops_the_public_build(tmp
         assert "only a hidden application runs" in " ".join(outcome.output.split()), command
     assert not (site.folder / "site").exists()
     site.succeed("build", "--private")
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_cache")
+@pytest.mark.parametrize(
+    ("name", "image", "file", "text"),
+    [
+        ("okapi", "quay.io/metallb/controller:v0.15.2", "docs/index.md", "[1](measure:software.metallb.ready)"),
+        ("metallb-helper", "r.example/x:1", "claims.yml", "- does_not_run: MetalLB"),
+    ],
+    ids=["measure", "namesake"],
+)
+def test_a_missing_value_never_tells_of_a_hidden_application(tmp_path, name, image, file, text):
+    site = make_site(tmp_path, "names: {hide: [okapi]}", *agent(name, image, namespace="okapi"))
+    site.write(file, text)
+    outcome = site.run("build")
+    assert outcome.code
+    assert "only a hidden application runs" in " ".join(outcome.output.split())
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_cache")
+def test_an_alias_in_a_snapshot_does_not_settle_a_doubt(tmp_path):
+    namesake = agent("zebra-kube-proxy", "r.example/zebra:1", namespace="zebra")
+    site = make_site(tmp_path, "names: {alias: [zebra, zebra-kube-proxy]}", *namesake)
+    site.succeed("snapshot", "snapshot.json")
+    site.write("claims.yml", "- does_not_run: kube-proxy\n")
+    assert build_from_snapshot(site) == ["cannot-tell"]

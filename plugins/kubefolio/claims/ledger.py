@@ -12,7 +12,7 @@ import yaml
 from kubefolio.claims.expectation import is_all, is_bare, parse_terms, spell_expectation
 from kubefolio.measures.part_and_total import list_names
 from kubefolio.measures.software import name_ready, name_total
-from kubefolio.model.technologies import spell_as_id
+from kubefolio.model.technologies import drop_remarks, spell_as_id
 from kubefolio.support.bounded_yaml import YamlLimitError
 from kubefolio.support.errors import LedgerError
 from kubefolio.support.front_matter import find_misspelt, parse_front_matter
@@ -228,9 +228,11 @@ def _parse_item(item: yaml.Node, file: str, mistakes: list[Mistake]) -> Claim:
 
 def _expand(key: str, words: str) -> dict[str, str]:
     """Return the keys that `runs` or `does_not_run` stands for."""
-    says = Message("doesn't run {software}", software=words)
+    software = drop_remarks(words)  # nothing checks a remark, so "Met" mustn't stand beside it
     if key == "runs":
-        says = Message("runs {software}", software=words)
+        says = Message("runs {software}", software=software)
+    else:
+        says = Message("doesn't run {software}", software=software)
     measure, expect = measure_software(key, words)
     return {"id": spell_as_id(f"{key} {words}"), "says": says, "measure": measure, "expect": expect}
 

@@ -152,6 +152,7 @@ SURVIVES = r"tolerat\w+|tolerant|surviv\w+|withstands?|resilient|can lose|tolera
 LOSS = r"the|any|a|single|loss|losing|failure|outage|of|to|up|al|el|la|caída|pérdida|fallos?|de|un|one|solo|único"
 """What stands between that verb and `node`."""
 NEGATION = r"not|never|cannot|\w+n['\u2019]t|no|nunca"
+NOBODY = r"nothing|none|neither|nada|ning[uú]n[oa]?"
 RUNS = r"(?:runs?|running)(?: on)?|ejecuta"
 REPLACES = r"replac(?:e[sd]?|ing)|without|sin|(?:reemplaza|sustituye)(?: a)?"
 """Before `kube-proxy`, these say that it doesn't run. Other software may be replaced in one place only."""

@@ -16,8 +16,8 @@ from kubefolio.model.census import read_census
 from kubefolio.privacy.names import Names, key_of
 from kubefolio.support.errors import PublishError
 
-NAMES_HIDDEN_SOFTWARE = "names software that only a hidden application runs"
-REMEDY = "Remove the claim, or publish the application: kubefolio review"
+NAMES_HIDDEN_SOFTWARE = "names software that only a hidden application runs or is named after"
+REMEDY = "Remove that, or publish the application: kubefolio review"
 
 
 def list_software_measures(settings: Settings, wanted: Wanted) -> tuple[str, ...]:
@@ -50,7 +50,7 @@ def keep_claimed(edition: Edition, cluster: Cluster, measures: Collection[str]) 
     if cluster.census is None:
         return None
     if any(is_only_hidden(edition, cluster, measure) for measure in measures):
-        raise PublishError(f"A claim {NAMES_HIDDEN_SOFTWARE}. {REMEDY}. To see which: kubefolio check")
+        raise PublishError(f"A claim or a measure {NAMES_HIDDEN_SOFTWARE}. {REMEDY}. To see which: kubefolio check")
     entries = dict.fromkeys(_list_claimed(cluster.census, cluster.facts, measures, edition.names))
     is_complete = (
         cluster.census.is_complete and not edition.names.hides_any and _shows_all(cluster.census, cluster.facts)
@@ -70,6 +70,6 @@ def _list_claimed(census: Census, public: FactSet, measures: Collection[str], na
 
 
 def _shows_all(census: Census, public: FactSet) -> bool:
-    """Return whether public facts show all of the software, so that they can answer a claim that's written later."""
+    """Return whether public facts show all software and namesakes, so that they can answer a later claim."""
     shown = read_census(public)
-    return all(shown.find(entry.software) for entry in census.entries if entry.total)
+    return all(shown.find(entry.software) for entry in census.entries if entry.total or entry.is_in_doubt)

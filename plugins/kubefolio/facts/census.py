@@ -16,7 +16,7 @@ class Instances(msgspec.Struct, frozen=True, omit_defaults=True):
     is_in_doubt: Public[bool] = False
     """Whether there are none, but something is named after the software."""
     is_hidden: Public[bool] = False
-    """Whether only hidden applications have it. A snapshot never has such an entry."""
+    """Whether only hidden applications have it, or are named after it. A snapshot never has such an entry."""
 
 
 class Census(msgspec.Struct, frozen=True):

@@ -25,8 +25,17 @@ from kubefolio.support.language import Message
 Hides = Callable[..., bool]
 """Takes a namespace and names, and returns whether what has them is hidden."""
 
+_WITHOUT_POD = Missing("the nodes may run it without a pod", "undecidable")
 _ON_THE_HOST = frozenset({"kube-proxy", "flannel"})
 """What a node can run without a pod."""
+_NEEDS_NO_POD = frozenset(
+    {
+        *("etcd", "openssh", "ntp", "avahi", "irqbalance", "network-ups-tools"),
+        *("tailscale", "netbird", "zerotier", "wireguard", "openvpn"),
+        *("gateway-api", "hubble-ui", "sops-secrets-operator"),
+    }
+)
+"""What any cluster can have without a pod: as a service of its nodes, or as Cilium has Hubble and Flux has SOPS."""
 _FROM_THE_PROVIDER = frozenset(
     {
         *_ON_THE_HOST,
@@ -60,13 +69,15 @@ def take_census(facts: FactSet, hides: Hides) -> Census:
     """Return an entry for all software that the cluster has or may have."""
     runners = list(_list_runners(facts, hides))
     listed = [runner for runner in runners if not runner.is_hidden]
+    hidden = [runner for runner in runners if runner.is_hidden]
     entries: dict[str, Instances] = {}
     # A later entry replaces an earlier one, so the weakest evidence comes first.
-    for runner in runners:
+    for runner in hidden:  # a doubt would tell that something has this name
+        entries |= {id_: Instances(id_, is_hidden=True) for id_ in runner.namesakes}
+    for runner in listed:
         entries |= {id_: Instances(id_, is_in_doubt=True) for id_ in runner.namesakes}
-    for runner in runners:
-        if runner.is_hidden:
-            entries |= {id_: Instances(id_, is_hidden=True) for id_ in runner.software}
+    for runner in hidden:
+        entries |= {id_: Instances(id_, is_hidden=True) for id_ in runner.software}
     for entry in (*_count_in_pods(listed), *_count_on_nodes(facts)):
         entries[entry.software] = entry
     return Census(tuple(entries[id_] for id_ in sorted(entries)), is_complete=True)
@@ -183,10 +194,12 @@ def explain_unseen(facts: FactSet, technology: Technology) -> Missing | None:
     """Return why a cluster may run a technology that none of its pods and nodes shows; None if it can't."""
     if technology.software is None:
         return _explain_unreported(facts, technology)
+    if technology.id in _NEEDS_NO_POD:
+        return _WITHOUT_POD
     distribution = platform(facts).distribution
     if distribution is None:
         if technology.id in _ON_THE_HOST and not _runs_its_parts_in_pods(facts):
-            return Missing("the nodes may run it without a pod", "undecidable")
+            return _WITHOUT_POD
         return None
     has_nameless_images = distribution.name == "OpenShift"  # its own only have digests
     if technology.id in _BUILT_IN.get(distribution.name, ()) or (has_nameless_images and technology.is_platform):

@@ -67,9 +67,14 @@ class Technology:
         return self.software.group == "platform" and bool(self.software.images)
 
 
+def drop_remarks(words: str) -> str:
+    """Return words without what they have in brackets, which names no software."""
+    return " ".join(_REMARK.sub(" ", words).split())
+
+
 def spell_as_id(words: str) -> str:
     """Return words in lowercase with dashes, and without a remark in brackets: `cilium-cni` for `Cilium CNI (eBPF)`."""
-    return "-".join(re.findall(r"[^\W_]+", _REMARK.sub(" ", words).lower()))
+    return "-".join(re.findall(r"[^\W_]+", drop_remarks(words).lower()))
 
 
 def find_technology(words: str, catalogue: SoftwareCatalogue) -> Technology | None:

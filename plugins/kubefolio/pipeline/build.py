@@ -159,7 +159,8 @@ class Build:
         original_language = read_language(main_config)
         result = steps.read_written(self.measured, owners_pages, name, address, original_language, published_url)
         self.claims = result.claims
-        self.report(rules.judge_claimed_software(self.edition, self.claims))
+        assert self.setup  # noqa: S101  # the build has begun
+        self.report(rules.judge_claimed_software(self.edition, self.claims, self.setup.wanted))
         self.portfolio = result.portfolio
         site = placement.choose_places(result.site, self.edition.clusters, written, find_file)
         self.measured = replace(self.measured, site=site)
