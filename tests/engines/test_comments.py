@@ -53,12 +53,20 @@ PAGES = {
     "blog/posts/draft.md": "---\ndate: 2026-01-03\ndraft: true\n---\n![](draft/quill.svg) ![](../../img/shared.svg)\n",
     "later/draft.md": "[Pay](../quillpay.csv) <!-- ![](../img/quillold.svg) --> Mention `wanted.txt`, and CNAME.\n",
     "parts/part.md": "# P\n--8<-- [start:middle]\n![](img/part.svg)\n--8<-- [end:middle]\n\n![](img/quillpart.svg)\n",
+    "gone.md": "# D\n\n<!-- ![](img/quillgone.svg) -->\n",
     "own.html": "<body><!-- Keptown --></body>",
     "cv.md~": "![](img/quillcv.svg)",
     "#cv.md#": "Quill",
     "cv.md.orig": "Quill",
 }
-UNUSED = ("blog/posts/draft/quill.svg", "quillpay.csv", "img/quillold.svg", "img/quillpart.svg", "img/quillcv.svg")
+UNUSED = (
+    "blog/posts/draft/quill.svg",
+    "quillpay.csv",
+    "img/quillold.svg",
+    "img/quillpart.svg",
+    "img/quillcv.svg",
+    "img/quillgone.svg",
+)
 PUBLISHED = ("img/shared.svg", "img/part.svg", "linked.md.bak", "wanted.txt", "CNAME", "cv.md.html")
 HOOK = """
 def on_page_markdown(markdown, **_):

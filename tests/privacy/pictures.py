@@ -24,16 +24,13 @@ def screenshot(text):
     return encode(draw(text))
 
 
-def write_pdf(instructions=b"", *, page=b"", catalogue=b"", font=b"/Subtype /Type1", pages=1, objects=()):
+def write_pdf(
+    instructions=b"", *, page=b"", catalogue=b"", font=b"/Subtype /Type1", resources=b"", pages=1, objects=()
+):
     """Return a PDF whose pages are all alike. Its further `objects` are numbered from 4."""
     font = b"<< /Type /Font %b /BaseFont /Helvetica >>" % font
-    page = (
-        b"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 3 0 R %b /Resources << /Font << /F %b >> >> >>"
-        % (
-            page,
-            font,
-        )
-    )
+    resources = b"/Resources << /Font << /F %b >> %b >>" % (font, resources)
+    page = b"<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Contents 3 0 R %b %b >>" % (page, resources)
     kids = b" ".join(b"%d 0 R" % (4 + len(objects) + number) for number in range(pages))
     bodies = [
         b"<< /Type /Catalog /Pages 2 0 R %b >>" % catalogue,

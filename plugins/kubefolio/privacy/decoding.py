@@ -17,8 +17,10 @@ import stat
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator
+from compression.zstd import ZstdError
 from dataclasses import dataclass
 from functools import lru_cache
+from lzma import LZMAError
 from pathlib import Path
 from typing import BinaryIO
 
@@ -43,6 +45,11 @@ _MARKS = (
 _PLAIN_GZIP = (GZIP + b"\x08\x00", GZIP + b"\x08\x08")
 """How a gzip file begins whose header has no text, or only the file's name."""
 _GZIP_HEADER_BYTES = 10
+UNPACKING_ERRORS = (
+    *(zlib.error, brotli.error, LZMAError, ZstdError, zipfile.BadZipFile),
+    *(RuntimeError, EOFError, ValueError, OverflowError),
+)
+"""What a damaged or encrypted archive raises."""
 
 
 class Unreadable(Exception):  # noqa: N818  # becomes a finding
@@ -124,7 +131,7 @@ def _open(path: Path) -> Iterator[BinaryIO]:
             yield file
     except OSError as error:
         raise Unreadable(error.strerror or "it can't be read") from error
-    except (zlib.error, brotli.error, zipfile.BadZipFile, RuntimeError, EOFError) as error:
+    except UNPACKING_ERRORS as error:
         raise Unreadable("it can't be unpacked") from error
 
 

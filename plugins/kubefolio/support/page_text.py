@@ -185,6 +185,11 @@ def replace_html_comments(page: str, replace: Callable[[str], str]) -> str:
     return "".join((*pieces, page[done:]))
 
 
+def list_html_comments(page: str) -> list[str]:
+    """Return a page's HTML comments outside of code and front matter."""
+    return [page[start:end] for _, start, end in _find_html_comments(page)] if "<!--" in page else []
+
+
 def _find_html_comments(page: str) -> Iterator[_Part]:
     # Markdown takes fences out first, so the arrow of a diagram ends no comment. One in an indented line does.
     with_ends = _FENCE.sub(lambda fence: _cover(fence, "fenced", " "), page)

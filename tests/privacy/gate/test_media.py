@@ -9,6 +9,7 @@ import textwrap
 import zipfile
 import zlib
 from hashlib import sha256
+from urllib.parse import quote
 
 import pytest
 from PIL import Image
@@ -81,6 +82,29 @@ def _encrypt(password):
     return file.getvalue()
 
 
+def _scan_sideways(degrees, matrix, page_rotation=0):
+    picture = draw(LINE, mode="L").rotate(degrees, expand=True)
+    fields = b"/Subtype /Image /Width %d /Height %d /ColorSpace /DeviceGray /BitsPerComponent 8" % picture.size
+    return write_pdf(
+        b"%b 300 300 cm /I Do" % matrix,
+        page=b"/Rotate %d" % page_rotation,
+        objects=[pack(picture.tobytes(), fields)],
+        resources=b"/XObject << /I 4 0 R >>",
+    )
+
+
+def _save_again():
+    writer = PdfWriter(io.BytesIO(write_pdf(show("Hello"))), incremental=True)
+    writer.pages[0].rotate(90)
+    file = io.BytesIO()
+    writer.write(file)
+    return file.getvalue()
+
+
+def _pack_drawing(xml):
+    return b"<mxfile><diagram>%b</diagram></mxfile>" % _embed(zlib.compress(quote(xml).encode(), wbits=-15))
+
+
 def _embed(content, separator=""):
     return separator.join(textwrap.wrap(base64.b64encode(content).decode(), 76)).encode()
 
@@ -114,6 +138,9 @@ READ = {
     "text.pdf": lambda: write_pdf(show(LINE)),
     "link.pdf": lambda: write_pdf(page=b"/Annots [<< /Subtype /Link /A << /S /URI /URI %b >> >>]" % IN_HEX),
     "xmp.pdf": lambda: write_pdf(catalogue=b"/Metadata 4 0 R", objects=[pack(LINE.encode() * 9, b"/Type /Metadata")]),
+    "turned-page.pdf": lambda: _scan_sideways(90, b"60 0 0 520", page_rotation=90),
+    "turned-picture.pdf": lambda: _scan_sideways(270, b"0 60 -520 0"),
+    "a.drawio": lambda: _pack_drawing(b'<mxCell style="image=data:image/png,%b;"/>' % _embed(PNG)),
     "no-copying.pdf": lambda: _encrypt(""),
     "last-page.pdf": lambda: write_pdf(show(LINE), pages=MAX_PAGES),
 }
@@ -157,6 +184,7 @@ UNREAD = {
         lambda: write_pdf(show("Hello")).replace(b"stream\nx\x9c", b"stream\nx\x9c\xff\xff"),
         "a damaged PDF",
     ),
+    "edited.pdf": (_save_again, "a PDF that still has its earlier versions"),
     "long.pdf": (lambda: write_pdf(pages=MAX_PAGES + 1), "a PDF of more than 1,000 pages"),
     "pixels.pdf": (lambda: write_pdf(page=b"/Thumb 4 0 R", objects=[HUGE_IN_PDF]), "a PDF with too many pixels"),
     "locked.pdf": (lambda: _encrypt("open sesame"), "a PDF that's encrypted, or has pictures in a rare format"),
@@ -175,6 +203,32 @@ def test_a_file_that_cannot_be_read_is_unread_and_can_be_approved(tmp_path, name
     assert list_found(hits) == [reason]
     assert hits[0].value == sha256(VIDEO if name == "video.html" else content).hexdigest()
     assert capfd.readouterr() == ("", "")
+
+
+def test_damage_anywhere_in_a_file_raises_nothing(tmp_path):
+    chance = random.Random(1)  # noqa: S311
+    tiny = draw("", size=(5, 5))
+    samples = [
+        _zip({"ä.txt": LINE}),
+        _tar(b"a"),
+        write_pdf(show("a")),
+        *(encode(tiny, name) for name in ("GIF", "PDF")),
+    ]
+    files = {}
+    for number in range(300):
+        sample = samples[number % len(samples)]
+        at = chance.randrange(8, len(sample))
+        files[str(number)] = sample[:at] + chance.randbytes(chance.randrange(4)) + sample[at + chance.randrange(7) :]
+    assert "unreadable" in {hit.finding.kind for hit in scan(tmp_path, files)}
+
+
+def test_a_photo_inside_another_file_may_not_say_where_it_was_taken(tmp_path):
+    exif = Image.Exif()
+    exif[0x8825] = {1: "N", 2: (10.0, 20.0, 30.0)}
+    photo = encode(draw(""), "JPEG", exif=exif)
+    in_pdf = b"<< /Length %d >>\nstream\n%b\nendstream" % (len(photo), photo)
+    files = {"a.svg": b"base64," + _embed(photo), "a.zip": _zip({"a": photo}), "a.pdf": write_pdf(objects=[in_pdf])}
+    assert {hit.finding.file: hit.finding.kind for hit in scan(tmp_path, files)} == dict.fromkeys(files, "position")
 
 
 def test_a_huge_video_is_unread_without_a_search_of_its_bytes(tmp_path):
@@ -232,6 +286,8 @@ KNOWN = (
         ("Open graphswrenfieldnet now", {"graphs.wrenfield.net", "wrenfield.net"}),
         ("Sent 1921687421 bytes", set()),
         ("Sent 100421 bytes", set()),
+        ("Welcome to the lab. Home Assistant is up", set()),
+        ("Open graphs. wrenfield. net now", {"graphs.wrenfield.net", "wrenfield.net"}),
         ("Sent 10,244,100.25 bytes", set()),
         ("Sent 192 168 7 42 bytes", set()),
         ("Open www.wrenfieldnet now", set()),
@@ -271,10 +327,11 @@ def test_an_unread_file_has_the_hash_of_its_source_wherever_the_site_puts_it(tmp
     sources = {"blog/posts/a/talk.mp4": b"1", "other/talk.mp4": b"2", "intro.mp4": b"3", "intro.es.mp4": b"4"}
     scan(tmp_path / "docs", {name: VIDEO + end for name, end in sources.items()})
     built = {"blog/a/talk.mp4": b"1", "intro.mp4": b"shrunk", "es/intro.mp4": b"4", "plugin/talk.mp4": b"5"}
+    built |= {"fr/intro.mp4": b"shrunk", "img/intro.mp4": b"6", "intro.mp4.gz": b"7"}
     files = {name: VIDEO + end for name, end in built.items()}
     hits = scan(tmp_path / "site", files, origins=Origins(tmp_path, (tmp_path / "docs",)))
     expected = {"docs/blog/posts/a/talk.mp4": b"1", "docs/intro.es.mp4": b"4", "docs/intro.mp4": b"3"}
-    expected["plugin/talk.mp4"] = b"5"
+    expected |= {"plugin/talk.mp4": b"5", "img/intro.mp4": b"6", "intro.mp4.gz": b"7"}
     assert {str(hit.finding.place): hit.value for hit in hits} == {
         place: sha256(VIDEO + end).hexdigest() for place, end in expected.items()
     }

@@ -17,7 +17,7 @@ from urllib.parse import unquote
 from kubefolio.authoring.links import resolve_link, rewrite_links
 from kubefolio.authoring.page_files import PAGE_OR_COPY, PAGE_SUFFIXES, read_leniently
 from kubefolio.config.mkdocs_yml import list_plugins
-from kubefolio.support.page_text import blank_code_spans, blank_comments, blank_todos
+from kubefolio.support.page_text import blank_code_spans, blank_comments, blank_todos, list_html_comments
 
 _TEXTS = (
     *PAGE_SUFFIXES,
@@ -148,6 +148,15 @@ class FileUses:
                 shown.update(self.find_meant(self._drop_prose(text), page))
         shown.intersection_update(among)
         return shown | self.list_mentioned(shown, among, counts_prose=False)  # such as the font of a stylesheet
+
+    def list_commented_out(self, pages: Iterable[str], among: Collection[str]) -> set[str]:
+        """Return the files among some that a comment in one of these pages shows or links to."""
+        shown = set[str]()
+        for page in pages:
+            comments = "\n".join(list_html_comments(read_leniently(self._docs / page))).replace("<!--", "")
+            if any(self.find_names(comments)):
+                shown.update(self.find_meant(self._drop_prose(comments), page))
+        return shown.intersection(among)
 
     def _drop_prose(self, page: str) -> str:
         """Return a page without the names that surely load nothing. A whole URL may be in a command to copy."""

@@ -91,8 +91,8 @@ class LeftOut:
             text = f"left out what was private, and what private pages mention or lie beside: {_name_files(missing)}"
             yield _advise(f"{text}. {_TO_PUBLISH}")
         if unfinished := sorted(deleted - self.attachments):
-            text = f"left out leftover copies, and what only drafts and excluded pages use: {_name_files(unfinished)}"
-            yield Problem(Severity.NOTE, f"{text}. {_TO_PUBLISH}")
+            text = f"left out leftover copies, and what only unpublished text uses: {_name_files(unfinished)}"
+            yield _advise(f"{text}. {_TO_PUBLISH}")
 
 
 def choose_files(setup: Setup, main: Setup | MeasuredSite, policy: Policy, report: ReportProblems) -> LeftOut:

@@ -226,14 +226,14 @@ class PrivateFiles:
         self.hold_back(named | self.beside)
 
     def list_unfinished(self) -> set[str]:
-        """Return the leftover copies, and the files other than pages that those, drafts and excluded pages use."""
+        """Return the leftover copies, and the files other than pages that those, drafts and comments use."""
         assets = {path for path in self.all - self.patterns.excepted if not path.endswith(PAGE_SUFFIXES)}
         assets = set(filterfalse(_FOUND_BY_NAME.fullmatch, filterfalse(is_hidden, assets)))
         leftovers = set(filter(is_leftover, assets))
         pages = {*self._unpublished, *leftovers}
-        if not (pages and assets):
-            return leftovers
         used = self._uses.list_shown_by({*pages, *self._uses.list_included(pages)}, assets)
+        public_pages = (path for path in self.all - self.paths - pages if path.endswith(PAGE_SUFFIXES))
+        used |= self._uses.list_commented_out(public_pages, assets)
         return leftovers | self._add_translations(used, assets)
 
     def hold_back(self, paths: Iterable[str]) -> None:

@@ -119,7 +119,7 @@ def _find_leaks(engine: str) -> Sequence[Leak]:
     trial = Build(TRIAL)
     with TemporaryDirectory() as folder, override(edition="public"), working("Reading your pages"):
         load_engine(engine).build_site(load_project(CONFIG), Path(folder), trial)
-    return [leak for leak in trial.leaks if leak.finding.kind != "position"]  # a build removes positions
+    return trial.leaks
 
 
 def _keep_written(entries: Collection[str], leaks: Sequence[Leak], own: OwnFiles) -> set[str]:

@@ -13,8 +13,19 @@ from pathlib import Path
 
 import msgspec
 
-from kubefolio.privacy.decoding import BLOCK, ZIP, decode_wide, read_unpacked, unescape
-from kubefolio.privacy.media.parts import MAX_BYTES, NO_OCR, TOO_LARGE, Part, Text, UnreadPart
+from kubefolio.privacy.decoding import BLOCK, UNPACKING_ERRORS, ZIP, decode_base64, decode_wide, read_unpacked, unescape
+from kubefolio.privacy.media.parts import (
+    DAMAGED_PDF,
+    DAMAGED_PICTURE,
+    MAX_BYTES,
+    NO_OCR,
+    TOO_LARGE,
+    GpsPosition,
+    Part,
+    Text,
+    UnreadPart,
+)
+from kubefolio.privacy.photos.position import has_position
 from kubefolio.support.cache import read_cached, write_cached
 from kubefolio.support.files import cache_folder
 
@@ -37,15 +48,18 @@ _OF_OFFICE_FILES = frozenset({"[Content_Types].xml", "mimetype"})
 _UNKNOWN = UnreadPart("a video, or another format that the scan doesn't know")
 _OFFICE_FILE = UnreadPart("an Office file")
 
-_BASE64_STARTS = (b"base64,", b"iVBORw0KGgo", b"/9j/4")
-"""That of a data URL, and those of a PNG and a JPEG, which notebooks and draw.io embed without one."""
+_IN_BASE64 = (b"iVBORw0KGgo", b"/9j/4", b"R0lGOD", b"JVBERi0")
+"""How a PNG, a JPEG, a GIF and a PDF begin, which notebooks and draw.io embed without a data URL."""
+_DRAWIO = b"<mxfile"
 _EMBEDDED = re.compile(
-    rb"(?:base64,|(?<![A-Za-z0-9+/])(?=iVBORw0KGgo|/9j/4))((?:[A-Za-z0-9+/\s]++|[%&\\][#\w/]{1,6};?)++)"
+    rb"(?:base64,|(?<![A-Za-z0-9+/])(?=%b))" % b"|".join(_IN_BASE64) + rb"((?:[A-Za-z0-9+/\s]++|[%&\\][#\w/]{1,6};?)++)"
 )
 """Base64 with line breaks, and with the escapes of URLs, XML and JSON."""
 _NO_BASE64 = re.compile(rb"[^A-Za-z0-9+/]+")
 _MIN_EMBEDDED_BYTES = 200
 """Less shows no text. Manuals have such examples, and style sheets such pixels."""
+_MAY_PASS = frozenset({NO_OCR, DAMAGED_PICTURE, DAMAGED_PDF})
+"""These aren't cached, since their cause may be this system, as when it runs out of memory."""
 _PARTS = msgspec.msgpack.Decoder(list[Part])
 
 
@@ -60,7 +74,7 @@ def may_have_media(block: bytes) -> bool:
 
 
 def _may_embed_files(text: bytes) -> bool:
-    return any(start in text for start in _BASE64_STARTS)
+    return any(start in text for start in (b"base64,", _DRAWIO, *_IN_BASE64))
 
 
 def read_media(file: Path) -> list[Part]:
@@ -89,6 +103,7 @@ def _read(data: bytes, *, is_whole_file: bool = False) -> Iterator[Part]:
         yield from _read_archive(data) if is_whole_file else [UnreadPart("an archive inside another file")]
     elif b"\0" in (text := decode_wide(data)):
         yield _UNKNOWN
+        yield from _read_position(data)
     else:
         yield from _read_embedded(text)
 
@@ -105,13 +120,17 @@ def _read_pdf(data: bytes) -> Iterator[Part]:
     return read_pdf(data)
 
 
+def _read_position(data: bytes) -> list[Part]:
+    return [GpsPosition()] if has_position(data) else []
+
+
 def _recall(read: Callable[[bytes], Iterator[Part]], data: bytes) -> list[Part]:
     """Return the parts of a file from the cache, or read them. What's private in them is decided anew each time."""
     path = cache_folder() / "media-texts" / sha256(data).hexdigest()
     if cached := read_cached(path):
         return _PARTS.decode(cached)
-    parts = [_normalise(part) for part in read(data)]
-    if NO_OCR not in parts:  # that's about this system, and not about the file
+    parts = [_normalise(part) for part in (*read(data), *_read_position(data))]
+    if _MAY_PASS.isdisjoint(parts):
         write_cached(path, msgspec.msgpack.encode(parts))
     return parts
 
@@ -144,7 +163,7 @@ def _read_archive(data: bytes) -> Iterator[Part]:
             for entry in archive:
                 member = archive.extractfile(entry) if entry.isfile() else None
                 yield from _read(member.read(MAX_BYTES)) if member else ()
-    except zipfile.BadZipFile, tarfile.TarError, zlib.error, RuntimeError, EOFError:
+    except (*UNPACKING_ERRORS, tarfile.TarError, OSError):
         yield UnreadPart("a damaged archive")
 
 
@@ -161,6 +180,8 @@ def _read_zip(data: bytes) -> Iterator[Part]:
 
 def _read_embedded(text: bytes) -> Iterator[Part]:
     """Yield the parts of the files that a text has in base64, such as a picture in an SVG."""
+    if _DRAWIO in text:  # which may have compressed its drawing
+        text = b"<".join((text, *(drawing for _, drawing in decode_base64(text))))
     for match in _EMBEDDED.finditer(text) if _may_embed_files(text) else ():
         letters = _NO_BASE64.sub(b"", unescape(match[1]))
         embedded = binascii.a2b_base64(letters[:-1] if len(letters) % 4 == 1 else letters + b"==")

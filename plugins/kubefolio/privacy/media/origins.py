@@ -3,6 +3,7 @@
 import os
 import posixpath
 import re
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, cached_property
 from hashlib import file_digest
@@ -10,6 +11,7 @@ from importlib import metadata
 from importlib.util import find_spec
 from pathlib import Path
 
+from kubefolio.privacy.decoding import Unreadable, read_unpacked
 from kubefolio.privacy.media.parts import MAX_BYTES
 from kubefolio.privacy.photos.metadata import strip_metadata
 from kubefolio.privacy.shipped import list_theme_folders
@@ -39,13 +41,13 @@ class Origins:
 
     def find_source(self, site: Path, file: str) -> Path | None:
         """Return the owner's file that a file of the site is made from; None if there's none."""
-        if file.endswith((".gz", ".br")) and (site / file).with_suffix("").is_file():  # a copy that nginx serves
-            file = posixpath.splitext(file)[0]
+        file = _find_original(site, file)
         in_place = [folder / path for path in _list_source_paths(file) for folder in self.own_folders]
         moved = self._by_name.get(posixpath.basename(file), ())  # as the blog moves the pictures of its posts
         copies = (source for source in (*in_place, *moved) if _is_copy(site / file, source))
         # A plugin may have compressed it, or we have scaled it down.
-        return next(copies, None) or next((source for source in in_place if source.is_file()), None)
+        changed = (folder / file for folder in self.own_folders if (folder / file).is_file())
+        return next(copies, None) or next(changed, None)
 
     def name(self, source: Path) -> str:
         """Return the path of an owner's file as messages have it."""
@@ -75,11 +77,22 @@ def _list_unprefixed(file: str) -> tuple[str, ...]:
     return file, LANGUAGE_FOLDER.sub("", file)
 
 
+def _find_original(site: Path, file: str) -> str:
+    """Return the file of which this is a translation's copy, or a compressed one for nginx; otherwise, itself."""
+    uncompressed = file.removesuffix(".gz").removesuffix(".br")
+    for other in (LANGUAGE_FOLDER.sub("", uncompressed), uncompressed):
+        with suppress(Unreadable):
+            content = other != file and read_unpacked(site / other, MAX_BYTES)
+            if content and content == read_unpacked(site / file, MAX_BYTES):
+                return other
+    return file
+
+
 def _list_source_paths(file: str) -> list[str]:
-    """Return where a file can be in docs/. `es/a.png` is made from `a.es.png`, or else from `a.png`."""
+    """Return where a file can be in docs/. `es/a.png` may be made from `a.es.png`."""
     language, _, rest = file.partition("/")
     stem, suffix = posixpath.splitext(rest)
-    return [file, f"{stem}.{language}{suffix}", rest] if LANGUAGE_FOLDER.match(file) else [file]
+    return [file, f"{stem}.{language}{suffix}"] if LANGUAGE_FOLDER.match(file) else [file]
 
 
 def _is_copy(built: Path, source: Path) -> bool:

@@ -31,7 +31,15 @@ class UnreadPart(msgspec.Struct, frozen=True, tag=True):
     embedded_hash: str = ""
 
 
-Part = Text | UnreadPart
+class GpsPosition(msgspec.Struct, frozen=True, tag=True):
+    """A photo says where it was taken. A build only removes that from a photo that's a file of its own."""
+
+    embedded_hash: str = ""
+
+
+Part = Text | UnreadPart | GpsPosition
 
 TOO_LARGE = UnreadPart(f"a file of more than {MAX_BYTES >> 20} MiB")
 NO_OCR = UnreadPart("a picture, which needs tesserocr on this system")
+DAMAGED_PICTURE = UnreadPart("a damaged picture")
+DAMAGED_PDF = UnreadPart("a damaged PDF")

@@ -1,12 +1,15 @@
 """Read a PDF: the text of its pages, its pictures, and all its strings, such as links, comments and metadata."""
 
 import logging
+import math
 import re
 import sys
 import warnings
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from functools import partial
 from io import BytesIO
+from itertools import accumulate
 from logging.handlers import BufferingHandler
 from typing import Any
 
@@ -15,6 +18,7 @@ from pypdf.errors import DependencyError, FileNotDecryptedError, LimitReachedErr
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject, TextStringObject
 
 from kubefolio.privacy.media.parts import (
+    DAMAGED_PDF,
     MAX_COPIED_MEGAPIXELS,
     MAX_MEGAPIXELS_IN_PDF,
     MAX_PAGES,
@@ -34,7 +38,11 @@ _MAX_PICTURE_BYTES = MAX_COPIED_MEGAPIXELS * 4_100_000
 _LIMITS: dict[str, Any] = dict.fromkeys(("image_maximum_buffer_size", "zlib_maximum_output_length"), _MAX_PICTURE_BYTES)
 """pypdf's own are too low for a scanned page."""
 _TOO_COMPLEX = UnreadPart("a PDF with very large drawings")
-_DAMAGED = UnreadPart("a damaged PDF")
+_SAVED_AGAIN = re.compile(rb"startxref\s+[1-9]\d*\s+%%EOF\s+(?:%.*\s+)*\d+\s+\d+\s+obj")
+"""Objects after the end of a version. The end of the first page of a PDF that's made for the web has a 0."""
+
+type _Turn = tuple[int, bool]
+"""How a page shows a picture: its degrees counterclockwise, and whether it's first flipped upside down."""
 
 
 def read_pdf(data: bytes) -> Iterator[Part]:
@@ -48,9 +56,11 @@ def read_pdf(data: bytes) -> Iterator[Part]:
         except LimitReachedError:
             parts.append(_TOO_COMPLEX)
         except Exception:  # noqa: BLE001  # damaged data raises whatever it leads to in pypdf and Pillow
-            parts.append(_DAMAGED)
+            parts.append(DAMAGED_PDF)
     if any(record.name in _LOSES_CONTENT for record in log):
-        parts.append(_DAMAGED)
+        parts.append(DAMAGED_PDF)
+    if _SAVED_AGAIN.search(data):
+        parts.append(UnreadPart("a PDF that still has its earlier versions"))
     yield from parts
 
 
@@ -84,17 +94,29 @@ def _read_document(reader: PdfReader) -> Iterator[Part]:
     for stream in streams:
         if _get(stream, "/Type") == "/Metadata":
             yield Text(stream.get_data().decode("utf-8", "replace"))
-    yield from _read_pages(reader.pages, [stream for stream in streams if _get(stream, "/Subtype") == "/Form"])
+    forms = [stream for stream in streams if _get(stream, "/Subtype") == "/Form"]
+    if any(_INLINE_PICTURE.search(_read_instructions(drawing)) for drawing in (*reader.pages, *forms)):
+        yield UnreadPart("a PDF with an inline picture")
+    turns = set[_Turn]()
+    yield from _read_pages(reader.pages, turns)
     if any("/EF" in entry for entry in dictionaries):
         yield UnreadPart("a PDF with an attachment")
     if any(map(_hides_its_letters, dictionaries)):
         yield UnreadPart("a PDF with a font that doesn't tell its letters")
-    if pictures:
-        from kubefolio.privacy.media.pictures import read_pixels, to_grey  # noqa: PLC0415  # a CV needs no OCR
+    for picture in pictures:
+        yield from _read_picture(picture, turns or {(0, False)})
 
-        for picture in pictures:
-            yield from read_pixels(to_grey(picture.decode_as_image()))
-            picture.decoded_self = None  # pypdf would keep the pixels of all pictures
+
+def _read_picture(picture: StreamObject, turns: set[_Turn]) -> Iterator[Part]:
+    """Yield a picture's text in each way that the pages turn any picture. A scanner may store a page sideways."""
+    from PIL import ImageOps  # noqa: PLC0415  # a PDF with only text needs neither
+
+    from kubefolio.privacy.media.pictures import read_pixels, to_grey  # noqa: PLC0415
+
+    grey = to_grey(picture.decode_as_image())
+    picture.decoded_self = None  # pypdf would keep the pixels of all pictures
+    for degrees, is_flipped in sorted(turns):
+        yield from read_pixels((ImageOps.flip(grey) if is_flipped else grey).rotate(degrees, expand=True))
 
 
 def _list_objects(trailer: DictionaryObject) -> Iterator[object]:
@@ -128,23 +150,27 @@ def _select_pictures(streams: Sequence[StreamObject]) -> list[StreamObject]:
     return [picture for picture in pictures if id(picture) not in masks]
 
 
-def _read_pages(pages: Sequence[PageObject], forms: Sequence[StreamObject]) -> Iterator[Part]:
-    """Yield the text of each page. `forms` are the drawings that pages can include."""
-    size = 0
-    for drawing in (*pages, *forms):
-        instructions = _read_instructions(drawing)
-        size += len(instructions)
-        if size > _MAX_DRAWING_BYTES:
-            yield _TOO_COMPLEX
-            return
-        if _INLINE_PICTURE.search(instructions):
-            yield UnreadPart("a PDF with an inline picture")
+def _read_pages(pages: Sequence[PageObject], turns: set[_Turn]) -> Iterator[Part]:
+    """Yield the text of each page, and add to `turns` how it shows its pictures."""
+    if any(size > _MAX_DRAWING_BYTES for size in accumulate(map(_measure_drawing, pages))):
+        yield _TOO_COMPLEX
+        return
     for page in pages:
-        text = page.extract_text()
+        text = page.extract_text(visitor_operand_before=partial(_note_turn, turns, page))
         yield Text(text)
         # Some printer drivers turn each letter into its outline.
         if not text.strip() and _measure_drawing(page) > _MANY_INSTRUCTIONS:
             yield UnreadPart("a PDF with a page that only has drawings")
+
+
+def _note_turn(
+    turns: set[_Turn], page: PageObject, operator: bytes, operands: list[str], matrix: list[float], _text_matrix: object
+) -> None:
+    """Add to `turns` if an instruction of a page draws a picture."""
+    if operator == b"Do" and operands[0] not in _list_forms(page):
+        right_x, right_y, up_x, up_y = matrix[:4]
+        degrees = 90 * round(math.degrees(math.atan2(right_y, right_x)) / 90) - page.rotation
+        turns.add((degrees % 360, right_x * up_y < right_y * up_x))
 
 
 def _read_instructions(drawing: DictionaryObject) -> bytes:
@@ -154,10 +180,14 @@ def _read_instructions(drawing: DictionaryObject) -> bytes:
 
 def _measure_drawing(page: PageObject) -> int:
     """Return the bytes of a page's instructions, with those of the forms that it lists."""
+    return sum(len(_read_instructions(drawing)) for drawing in (page, *_list_forms(page).values()))
+
+
+def _list_forms(page: PageObject) -> dict[str, StreamObject]:
+    """Return the drawings that a page can include, by their names."""
     resources = _get(page, "/Resources") or DictionaryObject()
-    included = [entry.get_object() for entry in (_get(resources, "/XObject") or {}).values()]
-    forms = [entry for entry in included if _get(entry, "/Subtype") == "/Form"]
-    return sum(len(_read_instructions(drawing)) for drawing in (page, *forms))
+    included = {name: entry.get_object() for name, entry in (_get(resources, "/XObject") or {}).items()}
+    return {name: entry for name, entry in included.items() if _get(entry, "/Subtype") == "/Form"}
 
 
 def _hides_its_letters(font: DictionaryObject) -> bool:

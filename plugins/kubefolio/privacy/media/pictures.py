@@ -8,6 +8,7 @@ from PIL import Image, ImageOps, ImageSequence
 
 from kubefolio.privacy.media.ocr import has_ocr, recognise
 from kubefolio.privacy.media.parts import (
+    DAMAGED_PICTURE,
     MAX_COPIED_MEGAPIXELS,
     MAX_MEGAPIXELS,
     MAX_PAGES,
@@ -35,7 +36,7 @@ def read_picture(data: bytes) -> Iterator[Part]:
     except Image.DecompressionBombError:
         parts = [_refuse_size(MAX_MEGAPIXELS)]
     except Exception:  # noqa: BLE001  # each of Pillow's decoders has errors of its own for damaged data
-        parts = [UnreadPart("a damaged picture")]
+        parts = [DAMAGED_PICTURE]
     yield from parts
 
 

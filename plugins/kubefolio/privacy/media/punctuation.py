@@ -10,8 +10,9 @@ _KINDS = frozenset({"address", "node", *HOSTS})
 _MIN_CHARACTERS = 8
 """Without its punctuation, a shorter value is too often a number or a word."""
 _LETTERS = re.compile(r"[^\W_]+")
-_SPACE_AT_DOT = re.compile(r"(?<=\w)(?: \. ?|\. )(?=\w)")
-_FOUR_NUMBERS = re.compile(r"\d+(?:[.,]{1,2}\d+){3}")
+_WORD = re.compile(r"(?:\S|(?<=\.) | (?=\.))+")
+"""A space beside a dot doesn't end it."""
+_FOUR_NUMBERS = re.compile(r"\d+(?: ?[.,]{1,2} ?\d+){3}")
 _MIN_DOTS = 2
 """Of an address with a misread dot. With one, it may be a number such as 10,244,100.25."""
 _MAX_PIECES = 12
@@ -28,9 +29,8 @@ class Punctuation:
 
     def restore(self, text: str) -> str:
         """Return a text in which each known value is spelled as it's known, if a word has its letters and digits."""
-        text = _SPACE_AT_DOT.sub(".", text)
-        text = _FOUR_NUMBERS.sub(_replace_commas, text)
-        return re.sub(r"\S+", lambda word: self._restore_in_word(word[0]), text)
+        text = _FOUR_NUMBERS.sub(_join_with_dots, text)
+        return _WORD.sub(lambda word: self._restore_in_word(word[0]), text)
 
     def _restore_in_word(self, word: str) -> str:
         """Restore a value that punctuation borders, as in `http://192168711:9100`. The longest one wins."""
@@ -44,5 +44,5 @@ class Punctuation:
         return word
 
 
-def _replace_commas(numbers: re.Match[str]) -> str:
-    return re.sub("[.,]+", ".", numbers[0]) if numbers[0].count(".") >= _MIN_DOTS else numbers[0]
+def _join_with_dots(numbers: re.Match[str]) -> str:
+    return re.sub("[., ]+", ".", numbers[0]) if numbers[0].count(".") >= _MIN_DOTS else numbers[0]

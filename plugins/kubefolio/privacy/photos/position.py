@@ -6,8 +6,6 @@ from contextlib import suppress
 
 from kubefolio.privacy.photos.tiff import Reader
 
-PHOTOS = (".jpg", ".jpeg", ".png", ".webp", ".avif", ".heic", ".heif", ".tif", ".tiff")
-
 _EXIF_STARTS = (re.compile(rb"II\*\0"), re.compile(rb"MM\0\*"))
 """Separate patterns are much faster than a single one."""
 _XMP = re.compile(rb"exif:GPS\w+(?:\s*=\s*[\"']|>)\s*[^\"'<\s]")
