@@ -5,7 +5,9 @@ import json
 import pytest
 
 from benchmarks.facts import read_objects
+from kubefolio.facts.repository import Chart
 from kubefolio.model.applications import applications
+from kubefolio.model.software import our_software
 from kubefolio.model.stack import recognise_stack
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from tests.comparisons import CASES
@@ -123,6 +125,22 @@ def test_a_neighbouring_projects_release_is_not_the_version(tmp_path, name, reso
         "app/proxy.yaml": dump_documents(program("web/proxy", "traefik:v3.5.0")),
     }
     assert identify(tmp_path, name, files=files) == expected
+
+
+@pytest.mark.parametrize(
+    ("repository", "name", "software"),
+    [
+        ("ghcr.io/nginx/charts", "nginx-ingress", "nginx-ingress-controller"),
+        ("https://helm.nginx.com/stable", "nginx-ingress", "nginx-ingress-controller"),
+        ("https://charts.helm.sh/stable", "nginx-ingress", "ingress-nginx"),
+        ("https://charts.bitnami.com/bitnami", "nginx-ingress-controller", "ingress-nginx"),
+    ],
+)
+def test_the_publisher_of_a_chart_beats_a_similar_name(tmp_path, repository, name, software):
+    values = "{controller: {image: {tag: 5.2.1}}}"
+    source = f"repoURL: '{repository}', chart: {name}, targetRevision: 2.3.1, helm: {{valuesObject: {values}}}"
+    assert identify(tmp_path, name, source) == (software, "5.2.1")
+    assert our_software().of_remote_chart(Chart(name, "2.3.1", repository)).id == software
 
 
 def test_the_stack_takes_no_version_from_a_job_or_from_the_label_beside_a_sidecar():

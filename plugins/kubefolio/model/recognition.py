@@ -26,9 +26,10 @@ from kubefolio.facts.recognised import Identity
 from kubefolio.facts.software import ONLY_DEFINITIONS, Software, find_known
 from kubefolio.model.draft import Draft
 from kubefolio.model.layers import LAYER_OF
+from kubefolio.model.publisher import find_publisher
 from kubefolio.model.selection import selects
-from kubefolio.model.software import SoftwareCatalogue, plain, software_catalogue
-from kubefolio.model.unlisted import UnlistedSoftware, find_publisher, name_unlisted, name_web_server
+from kubefolio.model.software import SoftwareCatalogue, name_chart, plain, software_catalogue
+from kubefolio.model.unlisted import UnlistedSoftware, name_unlisted, name_web_server
 from kubefolio.model.version import list_charts, list_telling_images
 
 SHARED_BY = 4
@@ -140,7 +141,7 @@ def _list_packages(draft: Draft) -> list[str]:
     charts = [chart for chart in list_charts(draft) if not _serves_own_program(chart.name, draft)]
     if remote:
         charts = [chart for chart in charts if not is_bundle(chart.name)]
-    return [*(name_with_maker(find_publisher(chart), chart.name) for chart in charts), *remote]
+    return [*(name_with_maker(find_publisher(chart), name_chart(chart)) for chart in charts), *remote]
 
 
 def _list_main_programs(draft: Draft) -> set[str]:

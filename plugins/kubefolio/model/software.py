@@ -20,8 +20,9 @@ from kubefolio.facts.kinship import (
 )
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
-from kubefolio.facts.software import Software, list_publishers, plain, read_rows
+from kubefolio.facts.software import Software, find_known, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
+from kubefolio.model.publisher import find_publisher
 from kubefolio.support.language import current_language
 
 __all__ = [
@@ -33,6 +34,7 @@ __all__ = [
     "SoftwareCatalogue",
     "describe",
     "find_reworded",
+    "name_chart",
     "our_software",
     "plain",
     "read_rows",
@@ -126,6 +128,19 @@ def _tells_software(name: str, software: Software) -> bool:
     return is_infrastructure and plain(name).startswith(plain(software.id)) and not _EVERYDAY.fullmatch(plain(name))
 
 
+@cache
+def _index_namesakes() -> dict[str, Software]:
+    """Return the software by each of its images that is named like other software, as `nginx/nginx-ingress` is."""
+    listed = ((image, row) for row in read_rows() for image in row.images)
+    return {image: row for image, row in listed if find_known(image.rpartition("/")[2]) not in (None, row)}
+
+
+def name_chart(chart: Chart) -> str:
+    """Return a chart's name, or its software's ID if the publisher shows that the name suggests other software."""
+    software = _index_namesakes().get(f"{find_publisher(chart)}/{chart.name}")
+    return software.id if software else chart.name
+
+
 def describe(software: Software | None) -> str:
     """Return a short description of what software is for, in the site's language; empty for None."""
     if software is None:
@@ -179,7 +194,7 @@ class SoftwareCatalogue:
 
     def of_remote_chart(self, chart: Chart) -> Software | None:
         """Return the software that a published chart is certain to run, which one of CRDs or an everyday name isn't."""
-        name = chart.name.rpartition("/")[2]
+        name = name_chart(chart).rpartition("/")[2]
         is_published = bool(chart.repository) and not chart.repository.startswith("file:")
         if not is_published or "crd" in name or _is_everyday(name):
             return None

@@ -20,8 +20,8 @@ from kubefolio.facts.track_record import Sample, Sighting, TrackRecord
 from kubefolio.model.applications import Application, list_units
 from kubefolio.model.declared import list_unread
 from kubefolio.model.layers import LAYER_OF
-from kubefolio.model.software import our_software
-from kubefolio.model.unlisted import find_publisher
+from kubefolio.model.publisher import find_publisher
+from kubefolio.model.software import name_chart, our_software
 from kubefolio.model.version import EXACT
 from kubefolio.support.frozen import frozen
 from kubefolio.support.versions import shorten_version
@@ -73,7 +73,7 @@ def _sight(software: str, installers: Sequence[Application]) -> Sighting:
         chart
         for application in installers
         for chart in application.charts
-        if chart.repository and our_software().is_chart_of(chart.name, application.software)
+        if chart.repository and our_software().is_chart_of(name_chart(chart), application.software)
         if not chart.name.endswith(_OF_AN_OPERATOR)
     ]
     if not charts:

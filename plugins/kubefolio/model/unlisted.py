@@ -29,25 +29,16 @@ from kubefolio.facts.kinship import (
 from kubefolio.facts.merge import seen
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import Group, Software, find_known, list_publishers, plain
-from kubefolio.integrations.shared.addresses import LOCAL_DOMAINS
 from kubefolio.model.draft import Draft
+from kubefolio.model.publisher import OPEN_REGISTRIES, find_publisher
 from kubefolio.model.software import our_software
 from kubefolio.model.version import list_charts, list_program_images, list_telling_images
 
-_OPEN_REGISTRIES = frozenset(
-    {"", "docker.io", "registry-1.docker.io", "ghcr.io", "quay.io", "lscr.io", "public.ecr.aws", "registry.k8s.io"}
-    | {"mirror.gcr.io"}
-)
-"""Public registries in which the first part of an image's path is the publisher's account."""
 _NAME = re.compile(r"[a-z0-9]+(?:[-_.][a-z0-9]+)*")
 _ARCHITECTURE = re.compile(r"(?:-linux)?-(?:amd64|arm64|aarch64)$")
 _RELEASE = re.compile(r"v?\d+\.\d+")
 _CACHED = re.compile(r"(?:^|/)(?P<registry>ghcr|quay|docker(?!/))(?:\.io|hub)?/(?P<repository>[^/]+/.+)")
 """An image's path in a pull-through cache, like `proxy/ghcr.io/acme/app`. A folder just called `docker` is none."""
-_CHART_HOST = re.compile(r"(?:(?P<purpose>charts?|helm)\.|(?:[^.]+\.)*)(?P<maker>[^.]+)\.[a-z]{2,4}")
-_PAGES_HOST = re.compile(r"(?P<account>[^.]+)\.git(?:hub|lab)\.io")
-_STORE_HOST = re.compile(r"(?:^|\.)(?:git(?:ea|hub|lab)?|forgejo|registry|harbor|nexus|artifactory)\.")
-"""Hosts for private charts, such as `harbor.example.com`, whose domain doesn't name the software's maker."""
 _FILE_TOOLS = re.compile("curl|git|git-sync|rclone")
 """Names of images that only fetch the files which a web server beside them serves."""
 _SHARED_LETTERS = 5
@@ -128,7 +119,7 @@ def _list_public_images(draft: Draft) -> list[Image]:
     """Return the images that identify an application, with pull-through cache paths turned into public names."""
     images = []
     for image in dict.fromkeys(map(parse_image, list_telling_images(draft))):
-        cached = image.registry not in _OPEN_REGISTRIES and _CACHED.search(image.repository)
+        cached = image.registry not in OPEN_REGISTRIES and _CACHED.search(image.repository)
         if cached:
             images.append(replace(image, registry=f"{cached['registry']}.io", repository=cached["repository"]))
         else:
@@ -219,21 +210,7 @@ def _is_public(image: Image, name: str, *, has_own_account: bool) -> bool:
     like the software, or the site's owner is known to have an account (`has_own_account`).
     """
     account = _name_account(image)
-    if not account or image.registry not in _OPEN_REGISTRIES or ALIASED.search(account):
+    if not account or image.registry not in OPEN_REGISTRIES or ALIASED.search(account):
         return False
     is_comparable = has_own_account or image.registry == "ghcr.io" or is_similar_name(account, name)
     return account in list_publishers() or bool(is_comparable and _RELEASE.match(image.tag))
-
-
-def find_publisher(chart: Chart) -> str:
-    """Return who publishes a chart: `acme` for `https://acme.github.io/charts`; empty if it may be private."""
-    host, _, path = chart.repository.rpartition("://")[2].partition("/")
-    account = ""
-    if host in _OPEN_REGISTRIES or host == "raw.githubusercontent.com":
-        account = path.partition("/")[0]
-    elif pages := _PAGES_HOST.fullmatch(host):
-        account = pages["account"]
-    elif (site := _CHART_HOST.fullmatch(host)) and not (_STORE_HOST.search(host) or host.endswith(LOCAL_DOMAINS)):
-        is_project = site["maker"] in list_publishers() or is_similar_name(site["maker"], chart.name)
-        account = site["maker"] if site["purpose"] or is_project else ""
-    return "" if ALIASED.search(account) else account

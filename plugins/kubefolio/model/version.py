@@ -24,7 +24,7 @@ from kubefolio.integrations.shared.maker_labels import ADD_ON, DISTRIBUTION
 from kubefolio.model.draft import Draft, RunningImage
 from kubefolio.model.images import has_only_jobs, list_side_images
 from kubefolio.model.ownership import identify
-from kubefolio.model.software import GENERAL, MIN_LETTERS, SoftwareCatalogue, our_software, plain
+from kubefolio.model.software import GENERAL, MIN_LETTERS, SoftwareCatalogue, name_chart, our_software, plain
 from kubefolio.model.verdict import NotKnown, Shown
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import mark
@@ -230,10 +230,11 @@ def find_commit_tag(draft: Draft, software: Software | None, catalogue: Software
 
 def _find_package_tag(declared: DeclaredApplication, software: Software | None, catalogue: SoftwareCatalogue) -> str:
     """Return the tag that Git gives a chart's main image or a remote base, unless that's another project's."""
-    package = declared.main_tag_of
+    charts = {chart.name: name_chart(chart) for chart in declared.charts}
+    package = charts.get(declared.main_tag_of, declared.main_tag_of)
     if not package or catalogue.is_chart_of(package, software):
         return declared.main_tag
-    others = [chart.name for chart in declared.charts if chart.name != package]
+    others = [chart for chart in charts.values() if chart != package]
     if any(catalogue.is_chart_of(chart, software) for chart in others):
         return ""
     return "" if _is_other_product(package, software, catalogue) else declared.main_tag
@@ -251,7 +252,7 @@ def _list_reported_versions(draft: Draft, software: Software | None, catalogue: 
     if any(running.image != running.asked for running in draft.images):
         return []
     versions = [_find_version_label(draft, software, catalogue)]
-    is_of_other_chart = any(_is_other_product(chart.name, software, catalogue) for chart in list_charts(draft))
+    is_of_other_chart = any(_is_other_product(name_chart(chart), software, catalogue) for chart in list_charts(draft))
     if draft.gitops and not is_of_other_chart:
         versions.append(draft.gitops.app_version)
     return versions
@@ -357,7 +358,7 @@ def find_own_chart(
     name: str, charts: Sequence[Chart], software: Software | None, images: Sequence[str] = ()
 ) -> Chart | None:
     """Return the chart that installs an application itself, not its database or a general one like `app-template`."""
-    own = [chart for chart in charts if our_software().is_chart_of(chart.name, software)]
+    own = [chart for chart in charts if our_software().is_chart_of(name_chart(chart), software)]
     own = own or [chart for chart in charts if is_same_name(chart.name, name)]
     if not own and len(charts) == 1 and not _is_other_program(charts[0], name, software, images):
         own = list(charts)
