@@ -143,6 +143,23 @@ def test_the_publisher_of_a_chart_beats_a_similar_name(tmp_path, repository, nam
     assert our_software().of_remote_chart(Chart(name, "2.3.1", repository)).id == software
 
 
+@pytest.mark.parametrize("name", ["tide-exporter", "tide-proxy", "tide-backup"])
+def test_a_store_only_helps_an_own_program_that_is_named_like_a_helper(tmp_path, name):
+    image = {"repository": f"registry.example.org/{name}", "tag": "2.1"}
+    subcharts = [
+        {"name": subchart, "repository": "https://example.org", "version": "1.6.1"}
+        for subchart in ("app-template", "valkey")
+    ]
+    values = {"app-template": {"controllers": {"main": {"containers": {"main": {"image": image}}}}}}
+    files = {
+        "app/Chart.yaml": dump_yaml({"apiVersion": "v2", "name": name, "version": "0.1.0", "dependencies": subcharts}),
+        "app/values.yaml": dump_yaml(values),
+    }
+    running = [*program("web/main", f"registry.example.org/{name}:2.1"), *program("web/store", "valkey/valkey:8.1")]
+    assert identify(tmp_path, name, files=files) == (None, "2.1")
+    assert identify_running(name, running) == (None, "2.1")
+
+
 def test_the_stack_takes_no_version_from_a_job_or_from_the_label_beside_a_sidecar():
     objects = [
         *with_sidecar("me/till:1.2", "cloudflare/cloudflared@sha256:" + "a" * 64),

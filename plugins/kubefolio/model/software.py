@@ -19,6 +19,7 @@ from kubefolio.facts.kinship import (
     list_runs,
 )
 from kubefolio.facts.merge import seen
+from kubefolio.facts.programs import is_own_image
 from kubefolio.facts.repository import Chart
 from kubefolio.facts.software import Software, find_known, list_publishers, plain, read_rows
 from kubefolio.facts.stages import STAGES
@@ -54,9 +55,8 @@ _MANY = 16_384
 """Answers to remember: one application asks about each of its images many times."""
 _STAGES = frozenset[str]().union(*STAGES)
 _STORES = frozenset(STORE_IMAGES.values()) - {"dragonfly"}
-_OF_A_STORE = re.compile(
-    r"sql|postg(?:res|is)|^pg|vectorchord|db\b|database|redis|valkey|cache|exporter|backup|busybox|alpine|shell|proxy"
-)
+_STORE_NAME = re.compile(r"sql|postg(?:res|is)|^pg|vectorchord|db\b|database|redis|valkey|cache")
+_OF_A_STORE = re.compile(f"{_STORE_NAME.pattern}|exporter|backup|busybox|alpine|shell|proxy")
 """Names of databases, and of the helpers that run beside them."""
 _DATABASE_CHART = "cluster"
 """The name of CloudNativePG's chart for one database cluster."""
@@ -313,7 +313,9 @@ class SoftwareCatalogue:
 
     def _has_more_than_a_store(self, name: str, images: Sequence[str]) -> bool:
         """Return whether an application has a program besides databases and helpers, like `shop` with `postgres`."""
-        others = (image for image in images if not _is_store(self.of_image(image)))
+        others = [image for image in images if not _is_store(self.of_image(image))]
+        if not _STORE_NAME.search(name) and any(is_own_image(image, [name]) for image in others):
+            return True  # what the application is named after is no helper, like the exporter in `tide-exporter`
         return not _OF_A_STORE.search(name) and any(not _OF_A_STORE.search(parse_image(image).name) for image in others)
 
     def _find_store(self, images: Iterable[str]) -> Software | None:
