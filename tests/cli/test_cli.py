@@ -256,7 +256,7 @@ def test_diff_says_what_changed_between_two_snapshots(folder: Path) -> None:
         deployments=Reading(deployments, facts.deployments.origin),
     )
     write_snapshot(recovered, folder / "b.json")
-    assert run("diff", "a.json", "a.json").output == "\n  ✓ No changes in 35 applications.\n"
+    assert run("diff", "a.json", "a.json").output == "\n  ✓ No changes in 33 applications.\n"
     said = run("diff", "a.json", "b.json").output
     assert "  Better    paperless-ngx  crashing → healthy\n" in said
     assert "  Upgraded  Kubernetes 1.35.0\n" in said

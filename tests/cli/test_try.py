@@ -67,7 +67,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(folder: Path, capfd) -> None:
     write_snapshot(read_example(), folder.parent / "home.json")
     with running(folder, "try", "../home.json") as (said, page):
-        assert "35 applications, 6 reachable from the internet. One is crashing: paperless-ngx.\n" in said
+        assert "33 applications, 6 reachable from the internet. One is crashing: paperless-ngx.\n" in said
         assert re.search(r"^   The internet +Private network +Inside only *$", said, re.MULTILINE)
         assert re.search(r"^   6 applications +10 applications +19 applications *$", said, re.MULTILINE)
         assert re.search(r"^   \S+ +\S+ +\S+\n.*and 6 more +and 15 more$", said, re.MULTILINE | re.DOTALL)

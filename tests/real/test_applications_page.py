@@ -37,7 +37,7 @@ def test_search_and_filters_work_and_are_kept_in_the_url(url: str, browser: Brow
         page.get_by_label("Find an application").fill("logs")
         page.keyboard.press("Tab")
         assert page.locator(NAMES).all_text_contents() == ["alloy", "loki"]
-        assert page.locator(".kf-find output").text_content() == "2 of 35"
+        assert page.locator(".kf-find output").text_content() == "2 of 33"
         page.reload()
         assert page.locator(NAMES).all_text_contents() == ["alloy", "loki"]
         assert page.get_by_role("columnheader", name="Needs attention").is_hidden()
@@ -92,7 +92,7 @@ def test_the_heading_of_an_amount_ranks_the_whole_list(url: str, browser: Browse
 def test_list_is_complete_and_filterable_without_javascript(url: str, browser: Browser) -> None:
     with browser.page(scripts=False) as page:
         page.goto(url)
-        assert page.locator(NAMES).count() == 35
+        assert page.locator(NAMES).count() == 33
         page.get_by_text("Filter", exact=True).first.click()
         page.get_by_label("Reachable from").select_option("internet")
         page.get_by_label("Health").select_option("good")

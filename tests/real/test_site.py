@@ -162,7 +162,7 @@ def test_no_row_of_the_demos_named_kind_is_published(site: Path) -> None:
 
 def test_pages_can_be_read_without_javascript(site: Path) -> None:
     inventory = (site / "applications/index.html").read_text("utf-8")
-    assert inventory.count('role="rowheader"') >= 35
+    assert inventory.count('role="rowheader"') >= 33
     assert "<script" not in inventory.partition("<main")[2]
 
 

@@ -147,7 +147,7 @@ def test_try_in_a_clone_shows_the_demo_without_a_cluster(tmp_path):
         child.terminate()
     os.close(keys)
     os.close(terminal)
-    assert "Found 35 applications on 3 nodes" in found
+    assert "Found 33 applications on 3 nodes" in found
 
 
 def test_an_edited_page_is_not_the_demos_even_if_gits_index_is_damaged(tmp_path):

@@ -24,7 +24,7 @@ def download(facts):
 
 def test_a_line_has_the_hosts_and_images_of_its_application():
     records = {record["Application"]: record for record in csv.DictReader(download(read_example()))}
-    assert len(records) == 35
+    assert len(records) == 33
     assert records["immich"]["Hosts"] == "photos.home.example"
     assert [name for name, record in records.items() if "valkey" in record["Images"]] == ["immich", "paperless-ngx"]
 

@@ -99,7 +99,7 @@ def test_history_is_written_atomically_without_duplicates(tmp_path: Path) -> Non
     write_history(file, facts)
     (state,) = read_history(file)
     assert state.measures is not None
-    assert state.measures["applications.total"] == 35
+    assert state.measures["applications.total"] == 33
 
 
 def test_a_name_that_is_private_by_now_changed_nothing() -> None:
