@@ -279,3 +279,25 @@ def test_an_alias_in_a_snapshot_does_not_settle_a_doubt(tmp_path):
     site.succeed("snapshot", "snapshot.json")
     site.write("claims.yml", "- does_not_run: kube-proxy\n")
     assert build_from_snapshot(site) == ["cannot-tell"]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("own_cache")
+@pytest.mark.parametrize(
+    ("decisions", "software", "image", "stops"),
+    [
+        ("names: {hide: [crowdsec]}", "CrowdSec", "crowdsecurity/crowdsec:v1.7.0", True),
+        ("names: {others: ask}", "Sonarr", "ghcr.io/home-operations/sonarr:4.0.1", True),
+        ("names: {alias: [crowdsec]}", "CrowdSec", "crowdsecurity/crowdsec:v1.7.0", False),
+    ],
+    ids=["hidden", "discreet", "alias"],
+)
+def test_an_encrypted_snapshot_tells_of_software_hidden_by_its_name(tmp_path, decisions, software, image, stops):
+    site = make_site(tmp_path, decisions, *agent(software.lower(), image, namespace=software.lower()))
+    site.succeed("snapshot", "snapshot.age")
+    site.write("claims.yml", f"- runs: {software}\n")
+
+    outcome = site.run("check", "--from", "snapshot.age")
+
+    assert bool(outcome.code) == stops, outcome.output
+    assert ("only a hidden application runs" in " ".join(outcome.output.split())) == stops

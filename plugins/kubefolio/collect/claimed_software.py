@@ -13,6 +13,7 @@ from kubefolio.facts.fleet import Cluster
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.measures.software import find_counted_technology
 from kubefolio.model.census import read_census
+from kubefolio.model.technologies import Technology
 from kubefolio.privacy.names import Names, key_of
 from kubefolio.support.errors import PublishError
 
@@ -35,9 +36,21 @@ def is_only_hidden(edition: Edition, cluster: Cluster, measure: str) -> bool:
     instances = cluster.census.find(technology.id) or read_census(cluster.facts).find(technology.id)
     if instances and not instances.is_in_doubt:
         return instances.is_hidden
-    # A public snapshot lacks what's hidden, but the last data or an encrypted snapshot may have told.
-    is_remembered = key_of(technology.id) in {known.value for known in edition.hidden_software}
-    return is_remembered and not cluster.has_real_names
+    return not cluster.has_real_names and _is_known_as_hidden(edition, technology)
+
+
+def _is_known_as_hidden(edition: Edition, technology: Technology) -> bool:
+    """Return whether `public.yml`, the last data or an encrypted snapshot tells what a public snapshot lacks."""
+    names = edition.names
+    if names is None:
+        return False
+    if key_of(technology.id) in {known.value for known in edition.hidden_software}:
+        return True
+    # That list leaves out the hidden names themselves. Those that `public.yml` doesn't cover are discreet software.
+    private = {known.value for known in edition.known_values if known.kind == "name"}
+    aliases = technology.software.aliases if technology.software else ()
+    keys = map(key_of, (technology.id, technology.name, *aliases))
+    return any(names.is_hidden(key) or (key in private and not names.is_kept_private(key)) for key in keys)
 
 
 def keep_claimed(edition: Edition, cluster: Cluster, measures: Collection[str]) -> Census | None:
