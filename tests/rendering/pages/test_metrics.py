@@ -275,6 +275,14 @@ def test_the_mark_on_a_public_node_is_a_whole_percentage():
     assert read_texts(page, ".kf-totals title") == ["under 1% requested", "1 GiB requested"]
 
 
+def test_a_node_requests_the_same_share_on_metrics_and_on_architecture():
+    facts = with_exporters(CLUSTER, {"ash": 0})  # the exporter measures against capacity, which is above allocatable
+    site = PageOptions(has_private_audit=True)
+    (pool,) = list_pools(PageData(facts, site))
+    assert (pool.nodes[0].cpu, pool.nodes[0].memory) == ("25%", "50%")
+    assert read_texts(show(facts, site), f"{NODES} title") == ["25% requested", "50% requested"]
+
+
 def test_a_hidden_application_is_in_the_totals_only():
     page = show(public(CLUSTER, names=Choice(hide=("shop",))), PageOptions(publishes_gaps=True))
     assert read_texts(page, TOTALS) == read_texts(show(CLUSTER), TOTALS)

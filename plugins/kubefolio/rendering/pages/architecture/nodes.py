@@ -10,7 +10,7 @@ from kubefolio.facts.base import Missing
 from kubefolio.facts.cluster import Node
 from kubefolio.facts.merge import seen
 from kubefolio.facts.workloads import Pod
-from kubefolio.measures.base import format_value, share
+from kubefolio.measures.base import format_value
 from kubefolio.measures.cluster import FINISHED
 from kubefolio.model.evictions import Refusal, find_eviction_gap, index_refusals
 from kubefolio.model.platform import platform
@@ -20,9 +20,8 @@ from kubefolio.rendering.components.notice import PageOptions
 from kubefolio.rendering.components.tone import CORDONED, MarkedState, node_state
 from kubefolio.rendering.pages.base import PageData
 from kubefolio.rendering.pages.map.machines import link_applications
-from kubefolio.rendering.pages.metrics.amounts import blur_requested, format_share
+from kubefolio.rendering.pages.metrics.amounts import CPU, MEMORY, format_requested_share
 from kubefolio.rendering.pages.parts import Link, describe_capacity, format_size, join_known
-from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr, tr_known, trn
 
@@ -180,8 +179,8 @@ def _describe_node(
     pods = pods_by_node.get(node.name, [])
     return replace(
         row,
-        cpu=_format_share(exact_sum(pod.cpu_request_cores for pod in pods), node.allocatable.cpu_cores, site),
-        memory=_format_share(sum(pod.memory_request_bytes for pod in pods), node.allocatable.memory_bytes, site),
+        cpu=format_requested_share(CPU.add_requests(pods), CPU.read(node.allocatable), site),
+        memory=format_requested_share(MEMORY.add_requests(pods), MEMORY.read(node.allocatable), site),
         pods=str(len(pods)),
     )
 
@@ -217,8 +216,3 @@ def _list_remarks(node: Node, usual_version: str, site: PageOptions) -> Iterator
             yield tr("offers {resource}", resource=device)
     if node.kubelet_version != usual_version and not site.is_private:
         yield node.kubelet_version
-
-
-def _format_share(part: float, whole: float | Missing, site: PageOptions) -> str:
-    ratio = share(part, whole)
-    return "" if isinstance(ratio, Missing) else format_share(blur_requested(ratio, site), "requests")

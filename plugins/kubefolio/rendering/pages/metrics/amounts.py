@@ -93,6 +93,11 @@ def format_share(share: float, source: Source) -> str:
     return format_percent(max(0, share), 0)
 
 
+def format_requested_share(requested: float, allocatable: float, site: PageOptions) -> str:
+    """Return requests as a share of what a node has allocatable, like kubectl; empty if that isn't known."""
+    return format_share(blur_requested(requested / allocatable, site), "requests") if allocatable else ""
+
+
 def blur_requested(share: float, site: PageOptions) -> float:
     """Return a requested share; where failed checks are private, in whole percent and never 0."""
     if site.shows_gaps:

@@ -30,6 +30,7 @@ from kubefolio.rendering.pages.metrics.amounts import (
     Source,
     ValueBar,
     blur_requested,
+    format_requested_share,
     format_share,
 )
 from kubefolio.rendering.pages.parts import Link
@@ -132,10 +133,11 @@ class NodeLoad:
         if self.lacks_pods or not size:
             return ValueBar(text, share)
         requested = resource.add_requests(self.pods[name])
-        mark = blur_requested(requested / size, site)
-        return ValueBar(
-            text, share, mark, resource.format(requested) if site.shows_gaps else format_share(mark, "requests")
-        )
+        mark = blur_requested(requested / size, site)  # on the bar's scale, which may be the node's whole capacity
+        if site.shows_gaps:
+            return ValueBar(text, share, mark, resource.format(requested))
+        allocatable = resource.read(self.nodes[name].allocatable)
+        return ValueBar(text, share, mark, format_requested_share(requested, allocatable, site))
 
     def describe_requested(self, resource: Resource, amount: float, size: float) -> ValueBar:
         """Return the requests of several nodes. Where failed checks are private, none look like very few."""
