@@ -9,12 +9,14 @@ from kubefolio.facts.repository import Chart
 from kubefolio.model.applications import applications
 from kubefolio.model.software import our_software
 from kubefolio.model.stack import recognise_stack
+from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
 from tests.comparisons import CASES
 from tests.model.manifests import deployment, labels, thing
 from tests.model.programs import program
 from tests.model.test_main_program import database, identify, job
 from tests.model.upstream import pod, pod_spec, synced
+from tests.privacy import public
 from tests.yaml_text import dump_documents, dump_yaml
 
 POSTGRESQL = ("postgresql", "17.7")
@@ -81,6 +83,21 @@ def test_what_runs_all_the_time_decides_in_git_and_in_the_cluster(tmp_path, name
     manifests = dump_documents([item for item in objects if item["kind"] != "Pod"])
     assert identify(tmp_path, name, files={"app/all.yaml": manifests}) == expected
     assert identify_running(name, objects) == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "helper", "main"),
+    [
+        ("immich", "ghcr.io/immich-app/immich-machine-learning:v2.9.1", "ghcr.io/immich-app/immich-server:v2.9.1"),
+        ("shop", "me/shop-mailer:1.2", "me/shop-server:1.2"),
+        ("shop", "me/mailer:1.2", "me/shop:1.2"),
+    ],
+)
+def test_a_version_is_credited_to_the_main_image_although_a_helper_has_its_tag(name, helper, main):
+    facts = read_objects(synced(name, [*program("web/a", helper), *program("web/b", main)]))
+    for edition in (facts, public(facts, names=Choice(others="publish"))):
+        (application,) = applications(edition)
+        assert application.version_verdict.value.image == main
 
 
 def test_a_job_does_not_stand_for_a_database_without_pods():

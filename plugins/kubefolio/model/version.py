@@ -16,6 +16,7 @@ from kubefolio.facts.kinship import (
     is_same_name,
     is_similar_name,
 )
+from kubefolio.facts.programs import is_own_image
 from kubefolio.facts.recognised import Identity
 from kubefolio.facts.repository import Chart, DeclaredApplication
 from kubefolio.facts.software import Software, find_known
@@ -180,8 +181,18 @@ def judge_version(
         return Shown(Version(number, _find_stated_image(draft)), tuple(evidence))
     coming = {parse_image(running.asked).tag for running in tagged} - {number}
     is_pending = all(running.is_pending for running in tagged)
+    if len({running.image for running in tagged}) > 1:
+        named = _find_stated_image(draft) or (identity.image if identity else "")
+        tagged = _sort_main_first(
+            tagged, [named] if named else _find_main_images(draft, software, catalogue), draft.name
+        )
     version = Version(number, tagged[0].image, min(coming, default=""), is_pending)
     return Shown(version, tuple(running.subject for running in tagged))
+
+
+def _sort_main_first(tagged: Sequence[RunningImage], main: Sequence[str], name: str) -> list[RunningImage]:
+    """Return images with one tag, first the one that the version was taken from. Its helpers are released with it."""
+    return sorted(tagged, key=lambda running: (running.image not in main, not is_own_image(running.image, [name])))
 
 
 def _select_tagged(images: Sequence[RunningImage], tag: str) -> list[RunningImage]:

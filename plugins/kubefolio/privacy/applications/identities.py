@@ -60,8 +60,9 @@ def _has_chart_of_peer(application: Application) -> bool:
 def _identify(application: Application) -> Identity:
     software = application.software
     verdict = application.version_verdict
-    number = verdict.value.number if isinstance(verdict, Shown) else ""
-    image = next((image for image in application.images if number and parse_image(image).tag == number), "")
+    number, source = (verdict.value.number, verdict.value.image) if isinstance(verdict, Shown) else ("", "")
+    tagged = [image for image in application.images if number and parse_image(image).tag == number]
+    image = source if source in tagged else next(iter(tagged), "")
     return Identity(
         application.namespace,
         application.name,
