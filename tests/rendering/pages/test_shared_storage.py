@@ -163,3 +163,27 @@ def test_the_map_does_not_tell_that_a_hidden_application_uses_a_share(hidden, sh
     facts = read_applications([list_application(name, nfs("/tank"), 12) for name in NAMES[:2]])
     published = public(facts, names=Choice(hide=(hidden,), others="publish"))
     assert read_map(published, PageOptions(), ".vol b") == [shown]
+
+
+@pytest.mark.parametrize("is_from_git", [False, True])
+@pytest.mark.parametrize("users", [1, 3])
+def test_a_share_is_drawn_the_same_whether_its_other_users_are_listed_hidden_or_absent(users, is_from_git, tmp_path):
+    applications = []
+    for name in NAMES[:users]:
+        binding = {"volumeName": f"{name}-media", "accessModes": ["ReadWriteMany"]}
+        applications.append(list_application(name, nfs("/tank"), 8, binding))
+    facts = read_applications(applications, tmp_path if is_from_git else None)
+    snapshot = encode_snapshot(public(facts, names=Choice(hide=NAMES[1:], others="publish")))
+    assert read_map(facts, selector=".vol") == ["Shared volumes 8 TiB"]
+    assert read_map(decode_snapshot(snapshot), PageOptions(), ".vol") == ["Shared volumes 8 TiB"]
+
+
+def test_a_folder_that_a_provisioner_made_stays_with_its_application():
+    name = "pvc-0b1f6a52-7c1e-4d0a-9a53-2f6f1f0c8e11"
+    objects = list_application(
+        "jellyfin", nfs(f"/tank/{name}"), 8, {"volumeName": name, "accessModes": ["ReadWriteMany"]}
+    )
+    objects[-1]["metadata"]["name"] = name
+    facts = read_objects(objects)
+    assert read_map(facts, selector=".vol b") == ["jellyfin"]
+    assert read_map(public(facts, names=Choice(others="publish")), PageOptions(), ".vol b") == ["jellyfin"]

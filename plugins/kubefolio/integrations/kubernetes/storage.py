@@ -103,6 +103,7 @@ KINDS = (
         stated_off_cluster=constant(value=False),
         named_by=constant(value=""),
         share_number=constant(value=0),
+        is_made_to_share=constant(value=False),
     ),
     Kind(
         "volumes",

@@ -75,8 +75,7 @@ def _may_be_folder(claim: VolumeClaim, volume: Volume | None, used: float, size:
         return True
     if volume and (volume.server or volume.server_number or (volume.is_node_bound is True and not volume.driver)):
         return True
-    modes = () if isinstance(claim.access_modes, Missing) else claim.access_modes
-    return any(mode.endswith("Many") for mode in modes) and used > _NEW_VOLUME * size
+    return claim.allows_many_nodes and used > _NEW_VOLUME * size
 
 
 def _group_alike(reports: Iterable[_Report]) -> Iterator[list[_Report]]:

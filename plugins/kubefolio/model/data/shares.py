@@ -22,6 +22,8 @@ _Path = tuple[str, ...]
 _SEPARATOR = re.compile(r"[/\\]")
 _PER_CLAIM = re.compile(r"\$\{pvc?\.metadata\.")
 """The drivers for NFS and SMB fill this in when they mount a volume, so equal addresses are different folders."""
+_GENERATED_NAME = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+"""A provisioner names a volume after its claim's UID."""
 
 
 class SizeCounter:
@@ -57,23 +59,38 @@ def find_sharing(facts: FactSet, claims: Iterable[VolumeClaim]) -> set[VolumeCla
 def index_shares(facts: FactSet) -> Mapping[VolumeClaim, Hashable]:
     """Return the claims that name the same storage as another, each with a value that's equal for them."""
     if facts.edition == "public":
-        declared = (claim for application in seen(facts.declared_applications) for claim in application.claims)
-        return {claim: claim.share_number for claim in (*seen(facts.volume_claims), *declared) if claim.share_number}
-    in_cluster = _find_shares(_locate_in_cluster(facts))
-    in_git = _find_shares(_locate_in_git(facts))
+        return {claim: claim.share_number for claim in _list_claims(facts) if claim.share_number}
+    in_cluster = _find_shares((claim, _locate(volume, cluster="")) for claim, volume in _bind_in_cluster(facts))
+    in_git = _find_shares((claim, _locate(volume, cluster)) for claim, volume, cluster in _bind_in_git(facts))
     return {**in_git, **in_cluster}
 
 
+@once
+def find_made_to_share(facts: FactSet) -> frozenset[VolumeClaim]:
+    """Return the claims that many nodes may mount, and whose volume no provisioner made, such as a NAS's export.
+
+    Other claims have no say in this, so it tells nothing about hidden applications.
+    """
+    if facts.edition == "public":
+        return frozenset(claim for claim in _list_claims(facts) if claim.is_made_to_share)
+    by_hand = [claim for claim, volume in _bind_in_cluster(facts) if not _GENERATED_NAME.search(volume.name)]
+    by_hand += [claim for claim, _volume, _cluster in _bind_in_git(facts)]
+    return frozenset(claim for claim in by_hand if claim.allows_many_nodes)
+
+
 def number_shares(facts: FactSet, number: Callable[[str], int]) -> FactSet:
-    """Return the facts with the `number` of each claim's shared storage, which stays when addresses are taken out."""
+    """Return the facts with each claim's `share_number` and `is_made_to_share`, which outlast names and addresses."""
     shares = index_shares(facts)
-    if facts.edition == "public" or not shares:
+    made_to_share = find_made_to_share(facts)
+    if facts.edition == "public" or not (shares or made_to_share):
         return facts
 
+    def add_number(claim: VolumeClaim) -> VolumeClaim:
+        share_number = number(str(shares[claim])) if claim in shares else 0
+        return replace(claim, share_number=share_number, is_made_to_share=claim in made_to_share)
+
     def add_numbers(claims: Iterable[VolumeClaim]) -> tuple[VolumeClaim, ...]:
-        return tuple(
-            replace(claim, share_number=number(str(shares[claim]))) if claim in shares else claim for claim in claims
-        )
+        return tuple(map(add_number, claims))
 
     if claims := add_numbers(seen(facts.volume_claims)):
         facts = replace(facts, volume_claims=replace(facts.volume_claims, value=claims))
@@ -82,17 +99,23 @@ def number_shares(facts: FactSet, number: Callable[[str], int]) -> FactSet:
     return facts
 
 
-def _locate_in_cluster(facts: FactSet) -> Iterator[tuple[VolumeClaim, _Path]]:
+def _list_claims(facts: FactSet) -> Iterator[VolumeClaim]:
+    yield from seen(facts.volume_claims)
+    for application in seen(facts.declared_applications):
+        yield from application.claims
+
+
+def _bind_in_cluster(facts: FactSet) -> Iterator[tuple[VolumeClaim, Volume]]:
     volumes = {volume.name: volume for volume in seen(facts.volumes)}
     for claim in seen(facts.volume_claims):
         if claim.has_volume and claim.volume in volumes:
-            yield claim, _locate(volumes[claim.volume], cluster="")
+            yield claim, volumes[claim.volume]
 
 
-def _locate_in_git(facts: FactSet) -> Iterator[tuple[VolumeClaim, _Path]]:
+def _bind_in_git(facts: FactSet) -> Iterator[tuple[VolumeClaim, Volume, str]]:
     for cluster, applications in group_by_cluster(facts).items():
         for claim, volume in bind_declared_claims(applications, cluster).items():
-            yield claim, _locate(volume, str(cluster))
+            yield claim, volume, str(cluster)
 
 
 def _locate(volume: Volume, cluster: str) -> _Path:
