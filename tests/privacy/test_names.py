@@ -18,6 +18,7 @@ from kubefolio.measures.expression import parse_expression
 from kubefolio.model.applications import applications
 from kubefolio.privacy.decisions import EVERYTHING, Choice, Decisions, read_decisions, write_decisions
 from kubefolio.privacy.review import list_groups, make_decisions
+from kubefolio.rendering.components.diagnosis import hide_reason
 from tests.privacy import public, redactor
 from tests.rendering.single_cluster import render
 from tests.scenarios import SITE, scenario
@@ -176,6 +177,13 @@ def test_measures_of_private_names_are_missing_not_zero() -> None:
     assert (count(facts), count(public(facts, names=Choice(("acme",))))) == (1, 1)
     with pytest.raises(NotReadError, match="it asks for a name that isn't public"):
         count(public(facts))
+
+
+def test_visitors_learn_that_a_measure_of_a_hidden_name_is_withheld() -> None:
+    count = parse_expression("length(namespaces[?name=='acme'])")
+    with pytest.raises(NotReadError) as raised:
+        count(public(namespaces("acme", "immich"), names=Choice(hide=("acme",))))
+    assert hide_reason(raised.value.missing).missing == "it asks for a name that isn't public"
 
 
 def test_only_private_names_in_public_yml_fail_a_build() -> None:

@@ -27,6 +27,7 @@ from kubefolio.support.arithmetic import exact_sum
 from kubefolio.support.language import Message
 
 Evaluate = Callable[[FactSet], Any]
+_PRIVATE_NAME = Missing("it asks for a name that isn't public", "withheld")
 
 
 def parse_expression(text: str) -> Evaluate:
@@ -43,9 +44,9 @@ def parse_expression(text: str) -> Evaluate:
         if (
             named
             and not named <= (known := _known_names(facts))
-            and any(known_name.startswith("name-") for known_name in known)
+            and any(known_name.startswith(("name-", "hidden-")) for known_name in known)
         ):
-            raise _undecidable(Message("it asks for a name that isn't public"))  # nothing has it here, which isn't 0
+            raise NotReadError(_PRIVATE_NAME)  # nothing has it here, which isn't 0
         try:
             return _Interpreter().visit(root, facts)
         except (JMESPathError, TypeError, _FieldError) as error:
