@@ -76,7 +76,8 @@ def judge(claims, facts):
         ("Longhorn distributed storage", "longhorn"),
         ("ArgoCD", "argo-cd"),
         ("Istio CNI", "istio-cni"),
-        ("Istio Ambient", None),
+        ("Istio Ambient", "ztunnel"),
+        ("Istio ambient mesh", "ztunnel"),
         ("Cilium Service Mesh", None),
         ("Longhorn UI", None),
         ("Cilium 1.12", None),
@@ -134,6 +135,12 @@ def test_software_that_needs_no_pod_is_not_known_to_be_absent(claim):
     assert judge(f"- {claim}\n", cluster()) == ["cannot-tell"]
 
 
+@pytest.mark.parametrize(("program", "expected"), [("ztunnel", "holds"), ("pilot", "fails")])
+def test_the_ambient_mesh_runs_if_its_proxy_does(program, expected):
+    facts = read_objects([node(), *agent("mesh", f"registry.istio.io/release/{program}:1.30.4")])
+    assert judge("- runs: Istio Ambient\n", facts) == [expected]
+
+
 def test_claims_also_name_what_nodes_report():
     claims = "- runs: Talos\n- runs: Kubernetes\n- runs: Ubuntu\n- runs: kubeadm\n"
     assert judge(claims, cluster()) == ["holds", "holds", "fails", "cannot-tell"]
@@ -155,7 +162,9 @@ def test_finding_none_needs_a_complete_look(field):
         ("does_not_run: Immich", "only for the platform's software"),
         ("does_not_run: nginx", "only for the platform's software"),
         ("runs: Cillium", "unknown software 'cillium'. Did you mean 'cilium'?"),
-        ("runs: Istio Ambient", "unknown software 'istio-ambient'"),
+        ("runs: Tallos", "Did you mean 'talos'?"),
+        ("runs: Istio sidecars", "unknown software 'istio-sidecars'. Write 'Istio' alone, or"),
+        ("runs: Helm", "unknown software 'helm'. Only known software in pods or on nodes can be checked"),
         ("runs: '?'", "unknown software"),
         ("runs: home/Cilium", "only one cluster"),
         ("{runs: Cilium, expect: '> 3'}", "Remove 'expect'"),

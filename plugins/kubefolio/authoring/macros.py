@@ -176,10 +176,10 @@ def _render_block(build: BuildSoFar, name: str, options: dict[str, Any], page: s
 
 
 def _name_unmatched_skills(build: BuildSoFar, path: str) -> Iterator[Problem]:
-    """Yield a line that names a page's technologies of which the cluster shows nothing."""
+    """Yield a line that names a page's technologies that get no version or link."""
     written = build.portfolio.find_front(path).get("skills")
     if unmatched := dict.fromkeys(list_unmatched(build.portfolio.page_data, written)):
-        text = f"these skills match nothing in the cluster, so they get no version or link: {', '.join(unmatched)}"
+        text = f"these skills get no version or link, which is fine unless one is misspelt: {', '.join(unmatched)}"
         yield Problem(Severity.ADVICE, text, f"docs/{build.links.names.mask_path(path)}", cause="tidy-up")
 
 

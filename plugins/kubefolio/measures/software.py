@@ -14,18 +14,20 @@ from kubefolio.facts.factset import FactSet
 from kubefolio.facts.gaps import NEWER_KINDS, check_complete, find_gap, pick
 from kubefolio.facts.measure_name import parse_measure_name
 from kubefolio.facts.merge import WORKLOAD_FIELDS, seen
-from kubefolio.facts.software import read_rows
 from kubefolio.measures.base import Measure, Value
 from kubefolio.model.census import explain_unseen, read_census
-from kubefolio.model.software import software_catalogue
-from kubefolio.model.technologies import Technology, find_technology, spell_as_id
+from kubefolio.model.software import our_software, software_catalogue
+from kubefolio.model.technologies import Technology, find_technology, list_known_ids, spell_as_id
 from kubefolio.support.language import Message
-from kubefolio.support.spelling import suggest
+from kubefolio.support.spelling import find_closest
 
 _ID = re.compile(r"software\.(?P<words>[^.]*)\.(?P<count>ready|total)")
 ONLY_HIDDEN = Missing("it isn't public", "undecidable")
 NOT_SAVED = Missing("the snapshot was saved without this claim. Save it again: kubefolio snapshot", "not-recorded")
 _NAMESAKE = Missing("something is named after it, but its image isn't recognised as that", "undecidable")
+_STATE_IT = "write a claim with 'id', 'says' and 'stated'"
+_MISSPELT = 0.8
+"""How alike a word must be to a name, from 0 to 1, to count as its misspelling."""
 
 
 def name_ready(words: str) -> str:
@@ -123,4 +125,15 @@ def explain_unknown_software(name: str, measured: Collection[str]) -> str:
         return f"this site has only one cluster. Remove '{prefix}'"
     if name_ready(f"{prefix}{words}") in measured:
         return f"'does_not_run' is only for the platform's software, since any image may have {words}. Use 'stated'"
-    return suggest("software", words, (software.id for software in read_rows()))
+    return f"unknown software '{words[:80]}'. {_advise_on_unknown(words)}"
+
+
+def _advise_on_unknown(words: str) -> str:
+    """Return what to write instead. Among so many names, some other product always looks a bit like any word."""
+    parts = words.split("-")
+    for length in range(len(parts) - 1, 0, -1):
+        if technology := find_technology("-".join(parts[:length]), our_software()):
+            return f"Write '{technology.name}' alone, or {_STATE_IT}"
+    if likely := find_closest(words, list_known_ids(), _MISSPELT):
+        return f"Did you mean '{likely}'? If not, {_STATE_IT}"
+    return f"Only known software in pods or on nodes can be checked. For anything else, {_STATE_IT}"

@@ -40,7 +40,8 @@ _FROM_THE_PROVIDER = frozenset(
     {
         *_ON_THE_HOST,
         *("coredns", "amazon-vpc-cni", "aws-ebs-csi-driver", "aws-load-balancer-controller", "karpenter"),
-        *("cloud-controller-manager", "cluster-autoscaler", "vertical-pod-autoscaler", "argo-cd", "istio"),
+        *("cloud-controller-manager", "cluster-autoscaler", "vertical-pod-autoscaler", "argo-cd"),
+        *("istio", "ztunnel"),
     }
 )
 """What a managed cluster can have outside its pods, as EKS does in Auto Mode."""

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator
 
-from kubefolio.facts.software import Software, plain
+from kubefolio.facts.software import Software, plain, read_rows
 from kubefolio.model.layers import LAYER_OF, PLATFORM_LAYERS
 from kubefolio.model.platform import DISTRIBUTIONS, RUNTIMES, SYSTEMS
 from kubefolio.model.software import SoftwareCatalogue
@@ -26,6 +26,10 @@ _ON_NODES = {plain(name): name for name in (KUBERNETES, *SYSTEMS, *DISTRIBUTIONS
     plain(short): name for short, name in _SHORT_NAMES.items()
 }
 """The name of each technology that nodes report, by its plain spellings."""
+_FEATURES = {"istioambient": "ztunnel"}
+"""The software that only runs if a feature is on, by the feature's plain spelling."""
+_HELPERS = ("operator", "ui", "client", "connect", "collector")
+"""The last word in the ID of software that serves a product, and has versions of its own."""
 _SYNONYMS = {
     "Pod network": ("CNI", "networking"),
     "Service mesh": ("mesh",),
@@ -36,6 +40,7 @@ _SYNONYMS = {
     "Backups": ("backup",),
     "Sign-in": ("SSO",),
     "cilium": ("eBPF",),
+    "ztunnel": ("mode", "mesh", "service mesh"),
     "longhorn": ("distributed storage", "block storage"),
     "rook-ceph": ("distributed storage",),
     "ceph": ("distributed storage",),
@@ -78,7 +83,7 @@ def spell_as_id(words: str) -> str:
 
 
 def find_technology(words: str, catalogue: SoftwareCatalogue) -> Technology | None:
-    """Return the technology that words name; None for a near match, such as "Istio Ambient" or "Longhorn UI".
+    """Return the technology that words name; None for a near match, such as "Cilium Service Mesh" or "Longhorn UI".
 
     Words that say what the software is for may follow its name, as in "Istio Service Mesh".
     """
@@ -93,10 +98,21 @@ def find_technology(words: str, catalogue: SoftwareCatalogue) -> Technology | No
     return None
 
 
+def list_known_ids() -> list[str]:
+    """Return the IDs of all built-in technologies, and their short names in the same form."""
+    return [*map(spell_as_id, (*_ON_NODES.values(), *_SHORT_NAMES)), *(software.id for software in read_rows())]
+
+
+def is_only_helper(technology: Technology, words: str) -> bool:
+    """Return whether the technology that words name only serves what they say, as Hubble UI does for "Hubble"."""
+    role = technology.id.rpartition("-")[2]
+    return role in _HELPERS and role not in spell_as_id(words)
+
+
 def _find_by_name(name: str, catalogue: SoftwareCatalogue) -> Technology | None:
     if name in _ON_NODES:
         return Technology(_ON_NODES[name])
-    software = catalogue.by_name.get(name) if name else None
+    software = catalogue.by_name.get(_FEATURES.get(name, name)) if name else None
     return Technology(software.name or software.id, software) if software else None
 
 

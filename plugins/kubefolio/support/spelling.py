@@ -46,10 +46,10 @@ def suggest(kind: str, name: str, known: Iterable[str]) -> str:
     return f"unknown {kind} '{name[:80]}'" + (f". Did you mean '{likely}'?" if likely else "")
 
 
-def find_closest(name: str, known: Iterable[str]) -> str:
+def find_closest(name: str, known: Iterable[str], min_likeness: float = 0.6) -> str:
     """Return the known name that was probably meant, or nothing."""
     spellings = {other.lower(): other for other in known}
-    close = get_close_matches(name.lower(), sorted(spellings), 1)
+    close = get_close_matches(name.lower(), sorted(spellings), 1, min_likeness)
     return spellings[close[0]] if close else ""
 
 

@@ -5,10 +5,13 @@ from collections.abc import Iterator, Mapping
 import msgspec
 
 from kubefolio.facts.base import Missing
+from kubefolio.measures import Measurement
+from kubefolio.measures.audit import is_about_what_runs
 from kubefolio.model.applications import Application
 from kubefolio.model.software import plain, software_catalogue
 from kubefolio.model.stack import KUBERNETES
-from kubefolio.model.technologies import Technology, find_technology, spell_as_id
+from kubefolio.model.technologies import Technology, find_technology, is_only_helper, spell_as_id
+from kubefolio.rendering.components.encode import printable
 from kubefolio.rendering.components.links import ARCHITECTURE, relative
 from kubefolio.rendering.components.verdict import render_measure
 from kubefolio.rendering.pages.base import PageData, find_kubernetes_version
@@ -20,6 +23,12 @@ from kubefolio.support.frozen import frozen
 from kubefolio.support.language import tr_known, trn
 from kubefolio.support.owner_file import suggest
 from kubefolio.support.text import naming
+
+_COUNTED_KINDS = {
+    **dict.fromkeys(("applicationset", "applicationsets"), "application_sets.total"),
+    **dict.fromkeys(("networkpolicy", "networkpolicies"), "network_policies.total"),
+}
+"""The measure that counts a kind of object, by the kind's plain spellings."""
 
 
 class Skill(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -76,13 +85,13 @@ def list_skills(page_data: PageData, written: object, page: str, find_page: Find
 
 
 def list_unmatched(page_data: PageData, written: object) -> Iterator[str]:
-    """Yield the technologies in a page's `skills` that get no version, link or dates; none if the cluster is unread."""
+    """Yield the technologies in a page's `skills` for which nothing was found; none if the cluster is unread."""
     if isinstance(page_data.applications, Missing):
         return
     dates = describe_dates(page_data)
     for skill in _parse(written, "skills", tuple[Skill, ...]):
         for words in skill.technologies:
-            if _find_evidence(page_data, words, "", dates) == Evidence(words):
+            if _find_evidence(page_data, words, "", dates) == Evidence(words) and not _count_objects(page_data, words):
                 yield words
 
 
@@ -101,18 +110,44 @@ def _parse[T](written: object, key: str, kind: type[T]) -> T:
 def _find_evidence(page_data: PageData, words: str, page: str, dates: Mapping[str, str]) -> Evidence:
     """Return what the cluster shows of a technology. `dates` says when software was in Git, by its ID."""
     name = plain(spell_as_id(words))
-    if name == "helm" and (count := sum(bool(application.charts) for application in page_data.conditions)):
+    if name == "helm" and (count := _count_helm_applications(page_data)):
         return Evidence(words, trn("{count} application", "{count} applications", count))
+    objects = _count_objects(page_data, words)
+    if objects and (page_data.site.shows_audit or is_about_what_runs(objects.measure.id)):
+        return Evidence(words, printable(objects))
     technology = find_technology(words, software_catalogue(page_data.facts))
+    version, link = _find_version_and_link(page_data, technology, name, page)
+    if technology is None:
+        return Evidence(words, version, link)
+    return Evidence(words, "" if is_only_helper(technology, words) else version, link, dates.get(technology.id, ""))
+
+
+def _count_helm_applications(page_data: PageData) -> int:
+    """Return how many applications have a chart. Hidden ones count, as in every total."""
+    running = (application for application in page_data.all_with_apart if not application.runs_nothing)
+    return sum(map(_has_chart, running))
+
+
+def _has_chart(application: Application) -> bool:
+    # With an alias for its version, a hidden workload's label no longer parses as a chart.
+    return bool(application.charts) or any(workload.tracking.chart for workload in application.workloads)
+
+
+def _count_objects(page_data: PageData, words: str) -> Measurement | None:
+    """Return the number of objects of the kind that words name, even if it's private; None if none is known."""
+    measure = _COUNTED_KINDS.get(plain(spell_as_id(words)))
+    count = page_data.measured.get(measure) if measure else None
+    return count if count and count.value and not isinstance(count.value, Missing) else None
+
+
+def _find_version_and_link(page_data: PageData, technology: Technology | None, name: str, page: str) -> tuple[str, str]:
     version = _find_version(page_data, technology) if technology else ""
-    in_git = dates.get(technology.id, "") if technology else ""
     for application, address in page_data.application_pages.items():
         if _is_meant(application, technology, name):
-            return Evidence(words, version or application.version, relative(page, address), in_git)
-    link = ""
+            return version or application.version, relative(page, address)
     if version and page_data.site.places.has(ARCHITECTURE):
-        link = relative(page, f"{page_data.root}{ARCHITECTURE}")
-    return Evidence(words, version, link, in_git)
+        return version, relative(page, f"{page_data.root}{ARCHITECTURE}")
+    return version, ""
 
 
 def _find_version(page_data: PageData, technology: Technology) -> str:
