@@ -87,7 +87,7 @@ def test_yaml_example_loads(example: Example, tmp_path: Path) -> None:
     match next(iter(content[0] if isinstance(content, list) else content)):
         case "plugins" | "theme" | "markdown_extensions" | "INHERIT":
             load_mkdocs_yml(file)
-        case "id":
+        case "id" | "runs":
             load_claims(file)
         case "measures" | "computed" | "availability" | "power" | "queries":
             load_catalogue(str(file))
