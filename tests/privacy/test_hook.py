@@ -170,7 +170,16 @@ def test_secrets_count_in_every_file():
 @pytest.mark.usefixtures("site")
 def test_a_picture_is_judged_like_a_page_and_an_unread_file_passes():
     shown = screenshot(f"Open {HOST} now")
-    commit({"docs/a.png": shown, "notes/a.png": shown, "notes/b.png": screenshot(WORD), "docs/a.mp4": bytes(99)})
+    commit({"docs/draft.md": "---\ndraft: true\n---\n![](later.png) ![](a.png)", "docs/later.png": shown})
+    commit(
+        {
+            "docs/page.md": "![](a.png)",
+            "docs/a.png": shown,
+            "notes/a.png": shown,
+            "notes/b.png": screenshot(WORD),
+            "docs/a.mp4": bytes(99),
+        }
+    )
     assert set(list_places(refuse())) == {"docs/a.png", "notes/b.png"}
 
 

@@ -55,7 +55,7 @@ def test_a_name_is_accepted_for_one_picture_and_not_by_a_line_that_has_it_too(si
     add(site, shot_png=screenshot("Pod marlowe-billing is ready"))
     assert "docs/shot.png: name: a name that you haven't published (in a picture)" in stop(site)
 
-    run_in_terminal(site, "review", {"only a word here": "yes"})
+    run_in_terminal(site, "review", {"Publish this file": "yes"})
     assert "marlowe" not in site.read("public.yml")
     site.succeed("build")
     add(site, shot_png=screenshot("The marlowe-billing invoices"))
@@ -68,13 +68,13 @@ def test_unread_files_wait_until_the_owner_approves_their_content(site):
     assert "docs/talk.mp4" in site.run("review", "--yes", "--accept-text").output
     output = stop(site)
     assert "docs/talk.mp4: unreadable: a video" in output
-    assert "the scan can't read 2 files" in output
+    assert "the scan can't read 2 new or changed files" in output
 
     assert "docs/cut.png a damaged picture" in run_in_terminal(site, "review", {"Publish all, none": "all"})
     assert f"file-{sha256(VIDEO).hexdigest()}" in site.read("public.yml")
     site.succeed("build")
     add(site, talk_mp4=VIDEO + b"more")
-    assert "the scan can't read 1 file." in stop(site)
+    assert "the scan can't read 1 new or changed file." in stop(site)
 
 
 @pytest.mark.slow

@@ -48,7 +48,8 @@ def read_published(site: SiteVersion, files: Collection[str]) -> Iterator[Publis
     configs = [file.name for file in list_config_files(project.folder)]
     docs = f"{Path(os.path.relpath(project.docs, project.folder)).as_posix()}/"
     ledger = PurePosixPath(project.settings.claims or LEDGER).name
-    for file, path_words, words in select_own_words(project, site.unpublished, site.files.paths, files.__contains__):
+    left_out = {*site.unpublished, *site.files.list_unused(site.files.list_unfinished())}
+    for file, path_words, words in select_own_words(project, left_out, site.files.paths, files.__contains__):
         if is_hidden(file.removeprefix("../")):
             continue
         address = file.removeprefix(docs) if file.startswith(docs) else ""

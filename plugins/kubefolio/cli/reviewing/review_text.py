@@ -215,8 +215,10 @@ def _ask_about_mention(mention: PrivateMention, earlier: Collection[str]) -> boo
     click.echo("", err=True)
     click.echo(_show_line(mention), err=True)
     question = f'Is "{mention.name}" only a word here, and not the private name?'
-    if mention.is_undecided:
-        question = f'Publish this {"file" if mention.media_hash else "line"} with "{mention.name}" in it?'
+    if mention.media_hash:
+        question = f'Publish this file with "{mention.name}" in it?'
+    elif mention.is_undecided:
+        question = f'Publish this line with "{mention.name}" in it?'
     return ask_yes_or_no(question, default=mention.entry in earlier)
 
 
