@@ -10,6 +10,7 @@ import yaml
 from kubefolio.cli.setup.exposure_list import can_ask
 from kubefolio.facts.exposure import StatedExposure
 from kubefolio.model.applications import applications
+from kubefolio.model.dependencies.evidence import is_tunnel_hop
 from kubefolio.model.zones import state_exposure
 from kubefolio.rendering.diagram.ways import group_by_path
 from tests.cli.ticking import read_rows, tick, type_lines
@@ -268,7 +269,7 @@ def test_a_private_host_is_not_drawn_behind_a_tunnel_whose_rule_covers_it():
     proxy = service("ingress-nginx/ingress-nginx-controller")
     rules = [{"service": "http://ingress-nginx-controller.ingress-nginx"}]
     facts = cluster(ingress("nginx", HOME, allowed), *expose("gitea", "class/nginx"), proxy, rules=rules)
-    assert [path.tunnel for path in group_by_path([shop(facts)])] == ["cloudflared"]
+    assert [hop.kind for way in shop(facts).ways for hop in way.hops if is_tunnel_hop(hop)] == ["cloudflared"]
     paths = group_by_path(applications(tick(facts)))
     assert {(path.zone, path.tunnel) for path in paths} == {("internet", "cloudflared"), ("network", "")}
 
