@@ -269,7 +269,7 @@ def test_a_private_host_is_not_drawn_behind_a_tunnel_whose_rule_covers_it():
     proxy = service("ingress-nginx/ingress-nginx-controller")
     rules = [{"service": "http://ingress-nginx-controller.ingress-nginx"}]
     facts = cluster(ingress("nginx", HOME, allowed), *expose("gitea", "class/nginx"), proxy, rules=rules)
-    assert [hop.kind for way in shop(facts).ways for hop in way.hops if is_tunnel_hop(hop)] == ["cloudflared"]
+    assert [hop.kind for way in shop(facts).ways for hop in way.hops if is_tunnel_hop(hop)] == ["Cloudflare Tunnel"]
     paths = group_by_path(applications(tick(facts)))
     assert {(path.zone, path.tunnel) for path in paths} == {("internet", "cloudflared"), ("network", "")}
 
