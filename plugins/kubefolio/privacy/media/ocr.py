@@ -29,7 +29,7 @@ def _start_engine() -> Any:  # noqa: ANN401  # tesserocr isn't installed on ever
         import tesserocr  # noqa: PLC0415
 
         tesserocr.set_leptonica_log_level(tesserocr.LeptLogLevel.NONE)
-        variables = {"debug_file": os.devnull}
+        variables = {"debug_file": os.devnull, "tessedit_do_invert": "0"}  # its text is always dark on white
         # The other modes look for the layout of a book, and skip a dense terminal as an illustration.
         return tesserocr.PyTessBaseAPI(
             str(package_path("assets/ocr")), psm=tesserocr.PSM.SPARSE_TEXT, variables=variables
