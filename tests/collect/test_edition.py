@@ -94,7 +94,9 @@ def test_owners_list_that_cannot_be_read_is_one_line(folder: Path) -> None:
 def test_public_snapshot_has_what_the_public_site_shows(folder: Path) -> None:
     result = run("snapshot", "--from", "snapshot.json", "public.json")
     assert result.exit_code == 0, result.output
-    assert read_snapshot(folder / "public.json") == read_site(settings(folder), NOW).facts
+    saved = read_snapshot(folder / "public.json")
+    assert saved.census.entries == ()  # only a claim about software adds any
+    assert msgspec.structs.replace(saved, census=None) == read_site(settings(folder), NOW).facts
 
 
 @pytest.mark.slow

@@ -166,6 +166,6 @@ def test_example_has_the_expected_zones() -> None:
     assert {one: zones.count(one) for one in ("internet", "network", "inside", "unknown")} == {
         "internet": 6,
         "network": 10,
-        "inside": 19,
+        "inside": 17,
         "unknown": 0,
     }

@@ -18,6 +18,7 @@ from kubefolio.privacy.scripts import find_scripts
 from kubefolio.privacy.tracing import report_leaks
 from kubefolio.support.problems import Place
 from tests.privacy.gate.test_tracing import follow, hit
+from tests.privacy.pictures import draw, encode
 
 ADDRESS = "192.168.17.23"
 
@@ -48,7 +49,7 @@ TEXT = f"one\ntwo\nat {ADDRESS}, again and again and again and again\n".encode()
         (f"{ADDRESS}-notes.txt", b"", 0, "private-address", "in name"),
         ("cut.txt.br", brotli.compress(b"harmless words " * 9)[:-1], 0, "unreadable", "plain"),
         ("cut.txt.gz", gzip.compress(b"harmless words")[:-4], 0, "unreadable", "plain"),
-        ("a.jpg", b'\n<a exif:GPSLatitude="52,31.2N"/>', 0, "position", "plain"),
+        ("a.jpg", encode(draw(""), "JPEG", xmp=b'\n<a exif:GPSLatitude="52,31.2N"/>'), 0, "position", "plain"),
     ],
     ids=range(7),
 )

@@ -32,7 +32,7 @@ def test_unhealthy_applications_come_first_with_a_reason() -> None:
         ("paperless-ngx", "Crashing", "214 restarts since 21 Nov"),
         ("jellyfin", "Healthy", "Runs 10.11.10, though Git says 10.11.11"),
     ]
-    assert (len(rest), rest[0].what) == (33, "Chat with language models")
+    assert (len(rest), rest[0].what) == (31, "Chat with language models")
 
 
 def test_empty_columns_are_left_out() -> None:

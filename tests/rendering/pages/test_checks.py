@@ -379,9 +379,15 @@ def test_a_gap_does_not_take_the_tls_protection_off_the_page() -> None:
 
 
 def test_the_page_says_why_it_has_fewer_applications_than_the_map() -> None:
-    text = " ".join(checks(PageOptions("private")).split())
-    assert "The checks cover 33 of the 35 applications. No workload was found for the other 2." in text
+    facts = read_example()
+    for field in ("deployments", "pods"):
+        reading = getattr(facts, field)
+        kept = tuple(each for each in reading.known if each.namespace not in ("kyverno", "cnpg-system"))
+        facts = msgspec.structs.replace(facts, **{field: Reading(kept, reading.origin)})
+    text = " ".join(checks(PageOptions("private"), facts).split())
+    assert "The checks cover 31 of the 33 applications. No workload was found for the other 2." in text
     assert "No workload was found for 2 other applications" in text
+    text = " ".join(checks(PageOptions("private")).split())
     assert "12 of 15 exposed applications; 3 with host ports, not checked; 1 gateway isn't counted" in text
     assert "Doesn't apply to 19 more, 1 of them with only host ports" in text
 

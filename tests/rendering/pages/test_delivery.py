@@ -48,7 +48,7 @@ def with_(field: str, name: str, **changes: Any) -> FactSet:  # any field
 
 def test_difference_has_both_versions_and_its_likely_cause() -> None:
     text = show(EXAMPLE)
-    assert "34 of 35 applications match Git" in text
+    assert "32 of 33 applications match Git" in text
     assert "Git says 10.11.11 The cluster runs 10.11.10 Probably changed by hand." in text
 
 
@@ -102,8 +102,8 @@ def test_cluster_without_argo_cd_and_flux_says_how_its_applications_were_install
 
 def test_without_a_cluster_nothing_is_compared() -> None:
     text = show(msgspec.structs.replace(FactSet(), **{name: getattr(EXAMPLE, name) for name in GITOPS}))
-    assert "Git declares 34 applications" in text
-    assert "of 34 are." in text
+    assert "Git declares 32 applications" in text
+    assert "of 32 are." in text
     assert "No cluster is connected to compare it with." in text
     assert "Recent changes" in text
 
