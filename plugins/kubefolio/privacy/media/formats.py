@@ -15,9 +15,8 @@ import msgspec
 
 from kubefolio.privacy.decoding import BLOCK, UNPACKING_ERRORS, ZIP, decode_base64, decode_wide, read_unpacked, unescape
 from kubefolio.privacy.media.parts import (
-    DAMAGED_PDF,
-    DAMAGED_PICTURE,
     MAX_BYTES,
+    NO_MEMORY,
     NO_OCR,
     TOO_LARGE,
     GpsPosition,
@@ -51,6 +50,7 @@ _OFFICE_FILE = UnreadPart("an Office file")
 _IN_BASE64 = (b"iVBORw0KGgo", b"/9j/4", b"R0lGOD", b"JVBERi0")
 """How a PNG, a JPEG, a GIF and a PDF begin, which notebooks and draw.io embed without a data URL."""
 _DRAWIO = b"<mxfile"
+_PACKED_DRAWING = re.compile(rb"<diagram[^<>]*>\s*([A-Za-z0-9+/]{200,})")
 _EMBEDDED = re.compile(
     rb"(?:base64,|(?<![A-Za-z0-9+/])(?=%b))" % b"|".join(_IN_BASE64) + rb"((?:[A-Za-z0-9+/\s]++|[%&\\][#\w/]{1,6};?)++)"
 )
@@ -58,8 +58,8 @@ _EMBEDDED = re.compile(
 _NO_BASE64 = re.compile(rb"[^A-Za-z0-9+/]+")
 _MIN_EMBEDDED_BYTES = 200
 """Less shows no text. Manuals have such examples, and style sheets such pixels."""
-_MAY_PASS = frozenset({NO_OCR, DAMAGED_PICTURE, DAMAGED_PDF})
-"""These aren't cached, since their cause may be this system, as when it runs out of memory."""
+_NOT_CACHED = frozenset({NO_OCR, NO_MEMORY})
+"""These are about this system, and not about the file."""
 _PARTS = msgspec.msgpack.Decoder(list[Part])
 
 
@@ -130,7 +130,7 @@ def _recall(read: Callable[[bytes], Iterator[Part]], data: bytes) -> list[Part]:
     if cached := read_cached(path):
         return _PARTS.decode(cached)
     parts = [_normalise(part) for part in (*read(data), *_read_position(data))]
-    if _MAY_PASS.isdisjoint(parts):
+    if _NOT_CACHED.isdisjoint(parts):
         write_cached(path, msgspec.msgpack.encode(parts))
     return parts
 
@@ -180,8 +180,11 @@ def _read_zip(data: bytes) -> Iterator[Part]:
 
 def _read_embedded(text: bytes) -> Iterator[Part]:
     """Yield the parts of the files that a text has in base64, such as a picture in an SVG."""
-    if _DRAWIO in text:  # which may have compressed its drawing
-        text = b"<".join((text, *(drawing for _, drawing in decode_base64(text))))
+    for packed in _PACKED_DRAWING.findall(text) if _DRAWIO in text else ():
+        drawings = [drawing for _, drawing in decode_base64(packed)]
+        if not drawings:
+            yield UnreadPart("a damaged or huge drawing")
+        yield from _read_embedded(b"<".join(drawings))
     for match in _EMBEDDED.finditer(text) if _may_embed_files(text) else ():
         letters = _NO_BASE64.sub(b"", unescape(match[1]))
         embedded = binascii.a2b_base64(letters[:-1] if len(letters) % 4 == 1 else letters + b"==")

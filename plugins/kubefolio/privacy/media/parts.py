@@ -41,5 +41,4 @@ Part = Text | UnreadPart | GpsPosition
 
 TOO_LARGE = UnreadPart(f"a file of more than {MAX_BYTES >> 20} MiB")
 NO_OCR = UnreadPart("a picture, which needs tesserocr on this system")
-DAMAGED_PICTURE = UnreadPart("a damaged picture")
-DAMAGED_PDF = UnreadPart("a damaged PDF")
+NO_MEMORY = UnreadPart("a file that needs more memory than this system has")

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from io import BytesIO
-from itertools import accumulate
+from itertools import accumulate, chain
 from logging.handlers import BufferingHandler
 from typing import Any
 
@@ -18,10 +18,10 @@ from pypdf.errors import DependencyError, FileNotDecryptedError, LimitReachedErr
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject, TextStringObject
 
 from kubefolio.privacy.media.parts import (
-    DAMAGED_PDF,
     MAX_COPIED_MEGAPIXELS,
     MAX_MEGAPIXELS_IN_PDF,
     MAX_PAGES,
+    NO_MEMORY,
     Part,
     Text,
     UnreadPart,
@@ -37,8 +37,9 @@ _LOSES_CONTENT = ("pypdf.filters", "pypdf._text_extraction._interpreter")
 _MAX_PICTURE_BYTES = MAX_COPIED_MEGAPIXELS * 4_100_000
 _LIMITS: dict[str, Any] = dict.fromkeys(("image_maximum_buffer_size", "zlib_maximum_output_length"), _MAX_PICTURE_BYTES)
 """pypdf's own are too low for a scanned page."""
+_DAMAGED = UnreadPart("a damaged PDF")
 _TOO_COMPLEX = UnreadPart("a PDF with very large drawings")
-_SAVED_AGAIN = re.compile(rb"startxref\s+[1-9]\d*\s+%%EOF\s+(?:%.*\s+)*\d+\s+\d+\s+obj")
+_SAVED_AGAIN = re.compile(rb"startxref\s+[1-9]\d*\s+%%EOF\s+(?:%[^\r\n]*+\s++)*+\d+\s+\d+\s+obj")
 """Objects after the end of a version. The end of the first page of a PDF that's made for the web has a 0."""
 
 type _Turn = tuple[int, bool]
@@ -55,10 +56,12 @@ def read_pdf(data: bytes) -> Iterator[Part]:
             parts.append(UnreadPart("a PDF that's encrypted, or has pictures in a rare format"))
         except LimitReachedError:
             parts.append(_TOO_COMPLEX)
+        except MemoryError:
+            parts.append(NO_MEMORY)
         except Exception:  # noqa: BLE001  # damaged data raises whatever it leads to in pypdf and Pillow
-            parts.append(DAMAGED_PDF)
+            parts.append(_DAMAGED)
     if any(record.name in _LOSES_CONTENT for record in log):
-        parts.append(DAMAGED_PDF)
+        parts.append(_DAMAGED)
     if _SAVED_AGAIN.search(data):
         parts.append(UnreadPart("a PDF that still has its earlier versions"))
     yield from parts
@@ -95,16 +98,20 @@ def _read_document(reader: PdfReader) -> Iterator[Part]:
         if _get(stream, "/Type") == "/Metadata":
             yield Text(stream.get_data().decode("utf-8", "replace"))
     forms = [stream for stream in streams if _get(stream, "/Subtype") == "/Form"]
+    sizes = chain(map(_measure_drawing, reader.pages), (len(form.get_data()) for form in forms))
+    if any(size > _MAX_DRAWING_BYTES for size in accumulate(sizes)):
+        yield _TOO_COMPLEX
+        return
     if any(_INLINE_PICTURE.search(_read_instructions(drawing)) for drawing in (*reader.pages, *forms)):
         yield UnreadPart("a PDF with an inline picture")
-    turns = set[_Turn]()
+    turns = {(0, False)}  # pypdf doesn't tell how a form turns its picture back
     yield from _read_pages(reader.pages, turns)
     if any("/EF" in entry for entry in dictionaries):
         yield UnreadPart("a PDF with an attachment")
     if any(map(_hides_its_letters, dictionaries)):
         yield UnreadPart("a PDF with a font that doesn't tell its letters")
     for picture in pictures:
-        yield from _read_picture(picture, turns or {(0, False)})
+        yield from _read_picture(picture, turns)
 
 
 def _read_picture(picture: StreamObject, turns: set[_Turn]) -> Iterator[Part]:
@@ -152,9 +159,6 @@ def _select_pictures(streams: Sequence[StreamObject]) -> list[StreamObject]:
 
 def _read_pages(pages: Sequence[PageObject], turns: set[_Turn]) -> Iterator[Part]:
     """Yield the text of each page, and add to `turns` how it shows its pictures."""
-    if any(size > _MAX_DRAWING_BYTES for size in accumulate(map(_measure_drawing, pages))):
-        yield _TOO_COMPLEX
-        return
     for page in pages:
         text = page.extract_text(visitor_operand_before=partial(_note_turn, turns, page))
         yield Text(text)
@@ -166,11 +170,13 @@ def _read_pages(pages: Sequence[PageObject], turns: set[_Turn]) -> Iterator[Part
 def _note_turn(
     turns: set[_Turn], page: PageObject, operator: bytes, operands: list[str], matrix: list[float], _text_matrix: object
 ) -> None:
-    """Add to `turns` if an instruction of a page draws a picture."""
-    if operator == b"Do" and operands[0] not in _list_forms(page):
+    """Add to `turns` if an instruction of a page draws a picture, or a form that may have one."""
+    if operator == b"Do":
         right_x, right_y, up_x, up_y = matrix[:4]
         degrees = 90 * round(math.degrees(math.atan2(right_y, right_x)) / 90) - page.rotation
-        turns.add((degrees % 360, right_x * up_y < right_y * up_x))
+        # Browsers flip each form, and flip the pictures in it back.
+        is_flipped = right_x * up_y < right_y * up_x and operands[0] not in _list_forms(page)
+        turns.add((degrees % 360, is_flipped))
 
 
 def _read_instructions(drawing: DictionaryObject) -> bytes:

@@ -8,10 +8,10 @@ from PIL import Image, ImageOps, ImageSequence
 
 from kubefolio.privacy.media.ocr import has_ocr, recognise
 from kubefolio.privacy.media.parts import (
-    DAMAGED_PICTURE,
     MAX_COPIED_MEGAPIXELS,
     MAX_MEGAPIXELS,
     MAX_PAGES,
+    NO_MEMORY,
     NO_OCR,
     Part,
     Text,
@@ -35,8 +35,10 @@ def read_picture(data: bytes) -> Iterator[Part]:
             parts = list(_read_frames(picture))
     except Image.DecompressionBombError:
         parts = [_refuse_size(MAX_MEGAPIXELS)]
+    except MemoryError:
+        parts = [NO_MEMORY]
     except Exception:  # noqa: BLE001  # each of Pillow's decoders has errors of its own for damaged data
-        parts = [DAMAGED_PICTURE]
+        parts = [UnreadPart("a damaged picture")]
     yield from parts
 
 

@@ -12,7 +12,7 @@ _MIN_CHARACTERS = 8
 _LETTERS = re.compile(r"[^\W_]+")
 _WORD = re.compile(r"(?:\S|(?<=\.) | (?=\.))+")
 """A space beside a dot doesn't end it."""
-_FOUR_NUMBERS = re.compile(r"\d+(?: ?[.,]{1,2} ?\d+){3}")
+_FOUR_NUMBERS = re.compile(r"\d+(?:(?: ?\. ?|[.,]{1,2})\d+){3}")
 _MIN_DOTS = 2
 """Of an address with a misread dot. With one, it may be a number such as 10,244,100.25."""
 _MAX_PIECES = 12
