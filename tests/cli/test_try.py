@@ -69,8 +69,8 @@ def test_a_snapshot_is_shown_with_real_names_and_nothing_stays_in_the_folder(fol
     with running(folder, "try", "../home.json") as (said, page):
         assert "33 applications, 6 reachable from the internet. One is crashing: paperless-ngx.\n" in said
         assert re.search(r"^   The internet +Private network +Inside only *$", said, re.MULTILINE)
-        assert re.search(r"^   6 applications +10 applications +19 applications *$", said, re.MULTILINE)
-        assert re.search(r"^   \S+ +\S+ +\S+\n.*and 6 more +and 15 more$", said, re.MULTILINE | re.DOTALL)
+        assert re.search(r"^   6 applications +10 applications +17 applications *$", said, re.MULTILINE)
+        assert re.search(r"^   \S+ +\S+ +\S+\n.*and 6 more +and 13 more$", said, re.MULTILINE | re.DOTALL)
         assert "This is the demo" not in capfd.readouterr().err
         assert 'class="kf-map' in page
         assert not re.search(r'CV|projects/|blog/|evidence/|"Person"', page)

@@ -13,7 +13,7 @@ from kubefolio.facts.past.history import State
 from kubefolio.facts.past.history_file import encode_lines
 from kubefolio.facts.snapshot import encode_snapshot
 from kubefolio.measures import measure_all
-from kubefolio.model.applications import applications
+from kubefolio.model.applications import applications, list_with_apart
 from kubefolio.privacy.decisions import Choice
 from kubefolio.rendering.components.notice import PageOptions
 from tests.model.manifests import deployment, service, thing
@@ -82,7 +82,7 @@ def test_the_number_of_a_file_server_does_not_depend_on_other_volumes():
 @pytest.mark.parametrize("part", range(4))
 def test_hiding_a_quarter_of_the_demo_changes_no_total_and_no_other_application(part):
     facts = replace(read_example(), example=False)
-    names = tuple(application.name for application in applications(facts)[part::4])
+    names = tuple(application.name for application in list_with_apart(facts)[part::4])
     before, after = (public(facts, names=Choice(hide=hide, others="publish")) for hide in ((), names))
 
     def list_totals(shown):

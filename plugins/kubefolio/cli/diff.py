@@ -44,7 +44,7 @@ from kubefolio.facts.snapshot import PRIVATE_FILE, PUBLIC_FILE, is_encrypted
 from kubefolio.integrations import KINDS
 from kubefolio.measures.base import format_value
 from kubefolio.model.access import Access, find_access, is_opened
-from kubefolio.model.applications import Application, list_copies, list_with_apart
+from kubefolio.model.applications import Application, list_apart, list_copies, list_with_apart
 from kubefolio.model.declared import list_broken_files, list_unread
 from kubefolio.model.dependencies import Dependencies, find_dependencies
 from kubefolio.model.zones import has_only_git
@@ -127,7 +127,7 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
         differences = (row for row in differences if row.name != SHARES["scorecard.share"])
     rows = sorted(differences, key=lambda row: AREAS.index(row.area))
     notes = _describe_limits(before, after, rows)
-    no_changes = _describe_no_changes(before.state, after.state, is_partial=bool(notes))
+    no_changes = _describe_no_changes(before.state, after, is_partial=bool(notes))
     if ctx.meta.get("form") == "markdown":
         comment = format_markdown(rows) if rows else no_changes
         click.echo("\n\n".join((comment, *map(_escape, notes))))
@@ -136,11 +136,12 @@ def diff_command(ctx: click.Context, a: str | None, b: str | None) -> None:
     show([*findings, *(ResultLine("warning", plain(note)) for note in notes)])
 
 
-def _describe_no_changes(before: State, after: State, *, is_partial: bool) -> str:
+def _describe_no_changes(before: State, after: Side, *, is_partial: bool) -> str:
+    names = [name for name in after.state.applications or () if name not in after.apart]
     if is_partial:
-        common = [name for name in after.applications or () if find_counterpart(name, before)]
+        common = [name for name in names if find_counterpart(name, before)]
         return f"Found no difference in the {count(len(common), 'application')} that could be compared."
-    return f"No changes in {count(len(after.applications or ()), 'application')}."
+    return f"No changes in {count(len(names), 'application')}."
 
 
 def _list_findings(rows: list[ChangeRow]) -> Iterator[ResultLine]:
@@ -168,6 +169,8 @@ class Side(NamedTuple):
     dependencies: Dependencies = Dependencies()
     unread: tuple[str, ...] = ()
     """A sentence for each gap."""
+    apart: frozenset[str] = frozenset()
+    """What the state lists, but the site doesn't count as an application, since it runs nothing."""
 
 
 def _add_statements(facts: FactSet, settings: Settings) -> FactSet:
@@ -253,8 +256,11 @@ def _take_side(source: FactSet | State, *, has_day: bool) -> Side:
         return Side(drop_unseen(source), {}, unread=(f"Not read: {gaps}.",) if gaps else ())
     state = take_state(source) or State(datetime.now(UTC))
     unread = tuple(_describe_gaps(source))
-    if has_day or not state.applications:
+    if not state.applications:
         return Side(state, {}, unread=unread)
+    apart = frozenset(f"{unit.name}{suffix}" for unit, suffix in list_copies(list_apart(source)))
+    if has_day:
+        return Side(state, {}, unread=unread, apart=apart)
     if state.gaps:  # unlike a history, facts tell exactly where each gap is
         places = [reading.origin.partial for field, reading in readings(source) if field in state.gaps]
         extent = repr(places or (list_unread(source), list_broken_files(source)))
@@ -262,7 +268,7 @@ def _take_side(source: FactSet | State, *, has_day: bool) -> Side:
     by_name = {
         f"{application.name}{suffix}": application for application, suffix in list_copies(list_with_apart(source))
     }
-    return Side(state, by_name, find_dependencies(source), unread)
+    return Side(state, by_name, find_dependencies(source), unread, apart)
 
 
 def _describe_gaps(facts: FactSet) -> Iterator[str]:

@@ -1,7 +1,7 @@
 """Which listeners of which Gateway serve a route, by the rules of the Gateway API."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -83,7 +83,7 @@ def _index_entrances(facts: FactSet) -> Mapping[str, Entrance]:
             hops=(hop("Gateway", gateway),),
             addresses=addresses,
             services=add_siblings(facts, services, {listener.port for listener in gateway.listeners}),
-            could_have=partial(_could_be_made_for, facts, name),
+            could_have=partial(_could_be_made_for, name, index_service_names(facts).get(name), index_services(facts)),
             class_name=class_name,
             dns_targets=gateway.dns_targets,
             aliases=list_class_aliases(facts, class_name),
@@ -116,10 +116,10 @@ def index_service_names(facts: FactSet) -> Mapping[str, str]:
     return names
 
 
-def _could_be_made_for(facts: FactSet, gateway: str, target: Backend) -> bool:
+def _could_be_made_for(gateway: str, service_name: str | None, known: Container[Backend], target: Backend) -> bool:
     """Return whether a Service has the name that an EnvoyProxy or a controller gives to a Gateway's."""
-    is_named = target.service == index_service_names(facts).get(gateway)
-    return (is_named and target not in index_services(facts)) or _is_named_after(gateway, target)
+    is_named = target.service == service_name
+    return (is_named and target not in known) or _is_named_after(gateway, target)
 
 
 def _is_named_after(gateway: str, target: Backend) -> bool:

@@ -75,6 +75,7 @@ ELEMENTS = {
         "symbol",
         "table",
         "tbody",
+        "tfoot",
         "td",
         "text",
         "th",

@@ -61,7 +61,7 @@ def test_a_single_commit_is_compared_with_the_work_tree(repository: GitFolder) -
         "Opened    grafana  Through internal: grafana.stonegarden.dev → The internet: grafana.stonegarden.dev" in said
     )
     assert "  Removed   whoami\n  Upgraded  Jellyfin 10.11.12\n" in said
-    assert diff(repository, "HEAD") == "\n  ✓ No changes in 35 applications.\n"
+    assert diff(repository, "HEAD") == "\n  ✓ No changes in 30 applications.\n"
 
 
 def test_a_repository_without_applications_is_not_unchanged(tmp_path: Path) -> None:

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from hashlib import file_digest
 from importlib import metadata
-from importlib.util import find_spec
 from pathlib import Path
 
 from kubefolio.privacy.decoding import Unreadable, read_unpacked
@@ -108,5 +107,6 @@ def _is_copy(built: Path, source: Path) -> bool:
 @cache
 def _list_themes() -> tuple[Path, ...]:
     """Return the folder of each installed theme."""
-    specs = (find_spec(entry.module) for entry in metadata.entry_points(group="mkdocs.themes"))
-    return (*list_theme_folders(), *(Path(spec.origin).parent for spec in specs if spec and spec.origin))
+    entries = metadata.entry_points(group="mkdocs.themes")
+    folders = (entry.dist.locate_file(entry.module.replace(".", "/")) for entry in entries if entry.dist)
+    return (*list_theme_folders(), *(Path(str(folder)) for folder in folders))
