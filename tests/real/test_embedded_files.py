@@ -9,6 +9,7 @@ import pytest
 import yaml
 from PIL import Image
 
+from kubefolio.privacy.media.origins import hash_file
 from tests.deploy.rendered import render
 from tests.engines.sites import SmallSite
 from tests.forking import forked
@@ -62,6 +63,7 @@ def write_site(site, address, **options):
     with wave.open(str(files / "a.wav"), "wb") as sound:
         sound.setparams((1, 1, 8000, 0, "NONE", ""))
         sound.writeframes(bytes(8000))
+    site.write("public.yml", f"text: [file-{hash_file(files / 'a.wav')}]\n")
 
 
 def wait_for(page, condition):
