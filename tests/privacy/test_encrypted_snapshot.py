@@ -312,6 +312,16 @@ def test_a_name_that_another_dump_lacks_only_stops_if_the_cache_is_newer(site, a
     assert is_stopped_at_the_name(site, "--from", "../other.json") == stops
 
 
+@pytest.mark.parametrize(("ages_in_days", "stops"), [([30], True), ([30, 60], True), ([30, 0], False)])
+def test_dumps_that_replace_the_sites_own_only_make_it_forget_a_name_if_one_is_newer(site, ages_in_days, stops):
+    write_cluster(*SYSTEM)
+    site.succeed("build", "--no-strict")
+    for age_in_days in ages_in_days:
+        write_dump_without_the_name(Path("../dump.json"), age_in_days)
+        site.succeed("build", "--no-strict")
+    assert is_stopped_at_the_name(site) == stops
+
+
 def test_a_review_of_several_clusters_finds_a_name_that_only_a_snapshot_has(saved_from_whole_dump):
     site = saved_from_whole_dump
     Path("snapshot.age").rename("home.age")

@@ -24,13 +24,20 @@ from msgspec.structs import replace
 
 from kubefolio.collect.policy import DEFAULT, Policy
 from kubefolio.collect.reading.completion import complete_from
-from kubefolio.collect.reading.losses import has_own_workloads, is_empty, is_other_cluster, list_lacking, lists_nothing
+from kubefolio.collect.reading.losses import (
+    has_own_workloads,
+    is_empty,
+    is_newer,
+    is_other_cluster,
+    list_lacking,
+    lists_nothing,
+)
 from kubefolio.config.mkdocs_yml import locate_config
 from kubefolio.config.overrides import read_overrides
 from kubefolio.config.project import Project
 from kubefolio.config.settings import SourcesSettings
 from kubefolio.facts.base import NOT_RECORDED, PENDING, Missing, Origin, Reading
-from kubefolio.facts.factset import FactSet, cluster_of
+from kubefolio.facts.factset import FactSet, cluster_of, observation_times
 from kubefolio.facts.merge import seen
 from kubefolio.facts.migrations.caches import list_unnamed_files, move_last_data
 from kubefolio.facts.snapshot import Outline, decode_snapshot, read_snapshot, write_snapshot
@@ -245,11 +252,16 @@ class LastData:
             # The role can't list namespaces, so there's no ID to compare. But a cluster that had workloads and is
             # empty now was probably reinstalled, and the owner needs the old data to restore it.
             write_whole(self.locate(_NO_ID), file.read_bytes())
-        elif lacking := list_lacking(new_facts, saved):
-            # Some kinds are no longer read, as after a role was narrowed, but the scan still needs their names.
-            # With this hash as its sources key, the copy is never shown, and each distinct loss has a single copy.
-            loss_key = sha256(ascii(lacking).encode()).hexdigest()[:16]
-            write_whole(self.locate(_read_id(file), loss_key), file.read_bytes())
+        elif is_newer(saved, new_facts):  # an older dump was put in the place of the last one
+            self._copy_for_scan(file, observation_times(saved))
+        elif lacking := list_lacking(new_facts, saved):  # as after a role was narrowed
+            self._copy_for_scan(file, lacking)
+
+    def _copy_for_scan(self, file: Path, loss: object) -> None:
+        """Keep a copy of a file whose names the scan still needs. Each distinct `loss` has a single copy."""
+        # With this hash as its sources key, the copy is never shown.
+        loss_key = sha256(ascii(loss).encode()).hexdigest()[:16]
+        write_whole(self.locate(_read_id(file), loss_key), file.read_bytes())
 
     def _list_other_clusters(self, current_id: str) -> list[Path]:
         """Return the newest file for each cluster ID other than the current one, the largest file first.

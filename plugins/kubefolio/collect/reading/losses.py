@@ -61,6 +61,17 @@ def list_lacking(facts: FactSet, earlier: FactSet) -> list[tuple[str, Partial | 
     return lacking
 
 
+def is_newer(facts: FactSet, other: FactSet) -> bool:
+    """Return whether `facts` saw some kind of object later than `other` did, so they may have names that it lacks."""
+    for kind, reading in readings(facts):
+        ours = reading.origin.observed_at
+        theirs = getattr(other, kind).origin.observed_at
+        has_objects = reading.origin.source != "prometheus" and not isinstance(reading.value, Missing)
+        if has_objects and ours and theirs and ours > theirs:
+            return True
+    return False
+
+
 def list_readable_kinds(facts: FactSet) -> tuple[str, ...]:
     """Return the names of the kinds that have a value."""
     return tuple(name for name, value in _list_kinds(facts).items() if not isinstance(value, Missing))

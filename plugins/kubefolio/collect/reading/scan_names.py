@@ -12,7 +12,7 @@ from typing import Any, Literal
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.name_survey import list_scan_names
 from kubefolio.collect.reading.collected import open_newest
-from kubefolio.collect.reading.losses import find_shortfall, is_other_cluster, list_lacking
+from kubefolio.collect.reading.losses import find_shortfall, is_newer, is_other_cluster, list_lacking
 from kubefolio.collect.reading.snapshots import Snapshot
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.config.project import Project
@@ -26,15 +26,15 @@ from kubefolio.support.errors import KubefolioError, SnapshotError
 def recall_names(settings: Settings, files: Iterable[Path], read: Iterable[FactSet]) -> Iterator[Snapshot]:
     """Yield the last data in each of the `files`, newest first, with the private names that the scan must look for.
 
-    A file is skipped if later facts of the same cluster cover all its kinds: those that this run has `read`, or a newer
-    file's. A dump that was saved before the file isn't later.
+    A file is skipped if other facts of the same cluster have all its kinds and are at least as recent. Those are the
+    facts that this run has `read`, or another file's.
     """
     later = [facts for facts in read if facts.edition == "private"]
     for file in files:
         with suppress(SnapshotError):  # a damaged file gives no names
             facts = read_snapshot(file)
             of_same_cluster = [other for other in later if cluster_of(other) == cluster_of(facts) != ""]
-            is_still_needed = all(list_lacking(other, facts) or _is_newer(facts, other) for other in of_same_cluster)
+            is_still_needed = all(list_lacking(other, facts) or is_newer(facts, other) for other in of_same_cluster)
             if is_still_needed:
                 later.append(facts)
                 name = file.name.partition(".")[0]  # the file is called NAME.SOURCES-ID.json
@@ -57,7 +57,7 @@ def open_for_names(facts: FactSet, project: Project) -> Snapshot | None:
         with suppress(KubefolioError):  # there's none, or no key for it
             snapshot = open_newest(file, settings.aliases)
             is_complete = facts.edition == "private" and _has_all_names(facts, [facts])
-            covers_snapshot = _has_all_names(snapshot.facts, [facts]) and not _is_newer(snapshot.facts, facts)
+            covers_snapshot = _has_all_names(snapshot.facts, [facts]) and not is_newer(snapshot.facts, facts)
             if is_other_cluster(snapshot.facts, facts) or not (is_complete and covers_snapshot):
                 return snapshot
     return None
@@ -105,17 +105,6 @@ def _judge_names_known(
     if knows_all:
         return "all"
     return "some" if knows_some else "none"
-
-
-def _is_newer(facts: FactSet, other: FactSet) -> bool:
-    """Return whether `facts` saw some kind of object later than `other` did, so they may have names that it lacks."""
-    for kind, reading in readings(facts):
-        ours = reading.origin.observed_at
-        theirs = getattr(other, kind).origin.observed_at
-        has_objects = reading.origin.source != "prometheus" and not isinstance(reading.value, Missing)
-        if has_objects and ours and theirs and ours > theirs:
-            return True
-    return False
 
 
 def _has_all_names(facts: FactSet, named: Sequence[FactSet]) -> bool:
