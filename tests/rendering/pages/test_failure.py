@@ -49,7 +49,7 @@ def test_the_worst_node_comes_first_with_its_reasons():
 
 def test_a_closed_row_says_that_the_control_plane_stops():
     server = node("shed", labels={"node-role.kubernetes.io/control-plane": ""})
-    assert "shed Control plane: 0 down, control plane stops" in read(cluster(*HOMELAB, server))
+    assert "shed (Control plane) 0 down, control plane stops" in read(cluster(*HOMELAB, server))
 
 
 def test_weak_points_are_private_by_default():
