@@ -271,8 +271,8 @@ def saved_from_whole_dump(site):
     return site
 
 
-def write_dump_without_the_name(file, age_in_days):
-    write_cluster(*SYSTEM)
+def write_dump_without_the_name(file, age_in_days, system=SYSTEM):
+    write_cluster(*system)
     file.write_text(Path("../dump.json").read_text().replace(ALIASED, "damson-wiki"))
     modified = time.time() - age_in_days * 86400
     os.utime(file, (modified, modified))
@@ -313,11 +313,12 @@ def test_a_name_that_another_dump_lacks_only_stops_if_the_cache_is_newer(site, a
 
 
 @pytest.mark.parametrize(("ages_in_days", "stops"), [([30], True), ([30, 60], True), ([30, 0], False)])
-def test_dumps_that_replace_the_sites_own_only_make_it_forget_a_name_if_one_is_newer(site, ages_in_days, stops):
-    write_cluster(*SYSTEM)
+@pytest.mark.parametrize("system", [SYSTEM, SYSTEM[1:]], ids=["with an ID", "without an ID"])
+def test_only_a_newer_dump_in_the_same_place_makes_the_scan_forget_a_name(site, system, ages_in_days, stops):
+    write_cluster(*system)
     site.succeed("build", "--no-strict")
     for age_in_days in ages_in_days:
-        write_dump_without_the_name(Path("../dump.json"), age_in_days)
+        write_dump_without_the_name(Path("../dump.json"), age_in_days, system)
         site.succeed("build", "--no-strict")
     assert is_stopped_at_the_name(site) == stops
 

@@ -8,6 +8,7 @@ A site has one folder, with files called `NAME.SOURCES-ID.json`:
 
 - NAME is the key under `clusters`, or `cluster` for a site without that option.
 - SOURCES, the sources key, is a hash of what the data was read from, such as the context and the repository.
+  In a copy that's only kept for its names, `+` and another hash follow. So that copy is never shown.
 - ID is the cluster's ID, which changes when it's reinstalled. It's empty if the namespaces couldn't be listed.
 """
 
@@ -31,6 +32,7 @@ from kubefolio.collect.reading.losses import (
     is_other_cluster,
     list_lacking,
     lists_nothing,
+    supersedes,
 )
 from kubefolio.config.mkdocs_yml import locate_config
 from kubefolio.config.overrides import read_overrides
@@ -231,6 +233,7 @@ class LastData:
         write_snapshot(facts, file)
         if file != file_without_id:
             file_without_id.unlink(missing_ok=True)
+        self._delete_superseded_copies(facts)
         self._delete_surplus_files(file)
 
     def _delete_surplus_files(self, current: Path) -> None:
@@ -259,9 +262,15 @@ class LastData:
 
     def _copy_for_scan(self, file: Path, loss: object) -> None:
         """Keep a copy of a file whose names the scan still needs. Each distinct `loss` has a single copy."""
-        # With this hash as its sources key, the copy is never shown.
         loss_key = sha256(ascii(loss).encode()).hexdigest()[:16]
-        write_whole(self.locate(_read_id(file), loss_key), file.read_bytes())
+        write_whole(self.locate(_read_id(file), f"{self._sources_key}+{loss_key}"), file.read_bytes())
+
+    def _delete_superseded_copies(self, facts: FactSet) -> None:
+        """Delete the copies for the scan that these facts, from the same sources, have made needless."""
+        for copy in self._list_files(f"{self._sources_key}+*"):
+            saved = _read_outline(copy)
+            if saved and not is_other_cluster(saved, facts) and supersedes(facts, saved):
+                copy.unlink(missing_ok=True)
 
     def _list_other_clusters(self, current_id: str) -> list[Path]:
         """Return the newest file for each cluster ID other than the current one, the largest file first.

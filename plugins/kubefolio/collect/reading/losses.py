@@ -72,6 +72,11 @@ def is_newer(facts: FactSet, other: FactSet) -> bool:
     return False
 
 
+def supersedes(facts: FactSet, saved: FactSet) -> bool:
+    """Return whether `facts` have all the kinds of `saved` and are as recent, so the scan can forget its names."""
+    return not list_lacking(facts, saved) and not is_newer(saved, facts)
+
+
 def list_readable_kinds(facts: FactSet) -> tuple[str, ...]:
     """Return the names of the kinds that have a value."""
     return tuple(name for name, value in _list_kinds(facts).items() if not isinstance(value, Missing))

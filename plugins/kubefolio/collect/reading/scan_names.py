@@ -12,7 +12,7 @@ from typing import Any, Literal
 from kubefolio.collect.edition import Edition
 from kubefolio.collect.name_survey import list_scan_names
 from kubefolio.collect.reading.collected import open_newest
-from kubefolio.collect.reading.losses import find_shortfall, is_newer, is_other_cluster, list_lacking
+from kubefolio.collect.reading.losses import find_shortfall, is_newer, is_other_cluster, supersedes
 from kubefolio.collect.reading.snapshots import Snapshot
 from kubefolio.collect.stated.statements import add_statements
 from kubefolio.config.project import Project
@@ -34,8 +34,7 @@ def recall_names(settings: Settings, files: Iterable[Path], read: Iterable[FactS
         with suppress(SnapshotError):  # a damaged file gives no names
             facts = read_snapshot(file)
             of_same_cluster = [other for other in later if cluster_of(other) == cluster_of(facts) != ""]
-            is_still_needed = all(list_lacking(other, facts) or is_newer(facts, other) for other in of_same_cluster)
-            if is_still_needed:
+            if not any(supersedes(other, facts) for other in of_same_cluster):
                 later.append(facts)
                 name = file.name.partition(".")[0]  # the file is called NAME.SOURCES-ID.json
                 cluster_settings = settings.of_cluster(name) if name in settings.clusters else settings
