@@ -323,6 +323,29 @@ def test_only_a_newer_dump_in_the_same_place_makes_the_scan_forget_a_name(site, 
     assert is_stopped_at_the_name(site) == stops
 
 
+def test_a_name_that_only_a_servers_build_read_outlasts_an_older_dump(site):
+    write_cluster(*SYSTEM)
+    site.succeed("build", "--no-strict", "--into", "../www")
+    write_dump_without_the_name(Path("../dump.json"), age_in_days=30)
+    site.succeed("build", "--no-strict", "--into", "../www")
+    assert is_stopped_at_the_name(site)
+
+
+def write_dump_without_an_id(objects, created_at):
+    for each in objects:
+        each["metadata"]["creationTimestamp"] = created_at
+    Path("../dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+
+
+def test_a_name_that_is_not_restored_yet_outlasts_a_reinstalled_cluster_without_an_id(site):
+    write_dump_without_an_id([thing("v1", "Node", f"/{NODE}"), *release(ALIASED)], "2020-01-01T00:00:00Z")
+    site.succeed("build", "--no-strict")
+    for nodes in ([], [thing("v1", "Node", f"/{NODE}")]):
+        write_dump_without_an_id([*nodes, *release("damson-wiki")], "2020-02-01T00:00:00Z")
+        site.succeed("build", "--no-strict")
+    assert is_stopped_at_the_name(site)
+
+
 def test_a_review_of_several_clusters_finds_a_name_that_only_a_snapshot_has(saved_from_whole_dump):
     site = saved_from_whole_dump
     Path("snapshot.age").rename("home.age")

@@ -192,13 +192,16 @@ class LastData:
         except SnapshotError, OSError:
             text = f"{file}: the last data can't be kept. Set XDG_CACHE_HOME to a folder that can be written"
             report([Problem(Severity.ADVICE, text)])
-        # A `build --into` that isn't strict saves in a separate folder.
-        # A link lets the site's other builds scan for those names too.
         if self._is_site_on_owners_computer and policy.last_data:
+            self._link_into_site_folder()
+        return facts
+
+    def _link_into_site_folder(self) -> None:
+        """Link the separate files of a `build --into`, so that the site's other builds scan for their names too."""
+        for file in self._folder.glob(self.locate("*", "*").name):
             with suppress(OSError):  # such as when the link exists
                 site_folder = make_private_folder(_find_site_folder(self._project.config_file))
                 (site_folder / file.name).symlink_to(file)
-        return facts
 
     def _save_with_earlier_metrics(self, live: FactSet, report: ReportProblems) -> FactSet:
         """Do what `keep` does, for live facts whose metrics a preview is still reading.
@@ -266,10 +269,13 @@ class LastData:
         write_whole(self.locate(_read_id(file), f"{self._sources_key}+{loss_key}"), file.read_bytes())
 
     def _delete_superseded_copies(self, facts: FactSet) -> None:
-        """Delete the copies for the scan that these facts, from the same sources, have made needless."""
+        """Delete the copies for the scan that these facts, of the same sources and cluster, have made needless."""
         for copy in self._list_files(f"{self._sources_key}+*"):
             saved = _read_outline(copy)
-            if saved and not is_other_cluster(saved, facts) and supersedes(facts, saved):
+            # Without IDs, only the dates show that the cluster was reinstalled.
+            if not saved or is_other_cluster(saved, facts) or _was_last_read_before_installation(saved, facts):
+                continue
+            if supersedes(facts, saved):
                 copy.unlink(missing_ok=True)
 
     def _list_other_clusters(self, current_id: str) -> list[Path]:
@@ -366,8 +372,10 @@ def _was_last_read_before_installation(former: FactSet, current: FactSet) -> boo
     """Return whether the `former` cluster was last read before the `current` one was installed; False if unknown."""
     last_read_at = former.namespaces.origin.observed_at
     # Only kube-system has the cluster's ID, and it's created when the cluster is installed.
-    kube_system = next((namespace for namespace in seen(current.namespaces) if namespace.cluster), None)
-    installed_at = kube_system.created_at if kube_system else None
+    # If it wasn't read, the oldest Deployment comes closest.
+    kube_system = [namespace for namespace in seen(current.namespaces) if namespace.cluster]
+    creation_times = (each.created_at for each in kube_system or seen(current.deployments))
+    installed_at = min(filter(None, creation_times), default=None)
     return bool(last_read_at and installed_at and last_read_at <= installed_at)
 
 
