@@ -34,6 +34,7 @@ VARIABLE = "KUBEFOLIO_ALIAS_KEY"
 KEY, OTHER_KEY = (random.Random(seed).randbytes(32).hex() for seed in (1, 2))  # noqa: S311
 HOST, NODE, HIDDEN, ALIASED = NAMES = (f"charts.{DOMAIN}", "loft-nuc-02", "marlow-ledger", "quince-notes")
 PASSWORD = "correct-horse-7"
+JANUARY, FEBRUARY = "2020-01-01T00:00:00Z", "2020-02-01T00:00:00Z"
 SYSTEM = (thing("v1", "Namespace", "/kube-system", uid="first"), *release("coredns", "kube-system"))
 """With these objects, a dump counts as one of all namespaces, and has its cluster's ID."""
 
@@ -331,19 +332,21 @@ def test_a_name_that_only_a_servers_build_read_outlasts_an_older_dump(site):
     assert is_stopped_at_the_name(site)
 
 
-def write_dump_without_an_id(objects, created_at):
+def write_dump_without_an_id(application, created_at, node_created_at):
+    objects = release(application)
     for each in objects:
         each["metadata"]["creationTimestamp"] = created_at
+    objects.append(thing("v1", "Node", f"/{NODE}", creationTimestamp=node_created_at))
     Path("../dump.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
 
 
-def test_a_name_that_is_not_restored_yet_outlasts_a_reinstalled_cluster_without_an_id(site):
-    write_dump_without_an_id([thing("v1", "Node", f"/{NODE}"), *release(ALIASED)], "2020-01-01T00:00:00Z")
+@pytest.mark.parametrize(("node_created_at", "stops"), [(JANUARY, False), (FEBRUARY, True)])
+def test_without_an_id_the_scan_only_keeps_a_missing_name_if_the_cluster_was_reinstalled(site, node_created_at, stops):
+    write_dump_without_an_id(ALIASED, JANUARY, JANUARY)
     site.succeed("build", "--no-strict")
-    for nodes in ([], [thing("v1", "Node", f"/{NODE}")]):
-        write_dump_without_an_id([*nodes, *release("damson-wiki")], "2020-02-01T00:00:00Z")
-        site.succeed("build", "--no-strict")
-    assert is_stopped_at_the_name(site)
+    write_dump_without_an_id("damson-wiki", FEBRUARY, node_created_at)
+    site.succeed("build", "--no-strict")
+    assert is_stopped_at_the_name(site) == stops
 
 
 def test_a_review_of_several_clusters_finds_a_name_that_only_a_snapshot_has(saved_from_whole_dump):

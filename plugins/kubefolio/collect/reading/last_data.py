@@ -17,6 +17,7 @@ from __future__ import annotations
 import os
 import shlex
 from contextlib import suppress
+from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -197,7 +198,7 @@ class LastData:
         return facts
 
     def _link_into_site_folder(self) -> None:
-        """Link the separate files of a `build --into`, so that the site's other builds scan for their names too."""
+        """Link the files of a `build --into` that isn't strict, so that other builds scan for their names."""
         for file in self._folder.glob(self.locate("*", "*").name):
             with suppress(OSError):  # such as when the link exists
                 site_folder = make_private_folder(_find_site_folder(self._project.config_file))
@@ -258,7 +259,8 @@ class LastData:
             # The role can't list namespaces, so there's no ID to compare. But a cluster that had workloads and is
             # empty now was probably reinstalled, and the owner needs the old data to restore it.
             write_whole(self.locate(_NO_ID), file.read_bytes())
-        elif is_newer(saved, new_facts):  # an older dump was put in the place of the last one
+        elif is_newer(saved, new_facts) or _may_be_of_former_cluster(saved, new_facts):
+            # An older dump has taken the last one's place, or the cluster isn't fully restored yet.
             self._copy_for_scan(file, observation_times(saved))
         elif lacking := list_lacking(new_facts, saved):  # as after a role was narrowed
             self._copy_for_scan(file, lacking)
@@ -269,13 +271,10 @@ class LastData:
         write_whole(self.locate(_read_id(file), f"{self._sources_key}+{loss_key}"), file.read_bytes())
 
     def _delete_superseded_copies(self, facts: FactSet) -> None:
-        """Delete the copies for the scan that these facts, of the same sources and cluster, have made needless."""
+        """Delete the scan's copies that these facts supersede. A former cluster's copies stay."""
         for copy in self._list_files(f"{self._sources_key}+*"):
             saved = _read_outline(copy)
-            # Without IDs, only the dates show that the cluster was reinstalled.
-            if not saved or is_other_cluster(saved, facts) or _was_last_read_before_installation(saved, facts):
-                continue
-            if supersedes(facts, saved):
+            if saved and supersedes(facts, saved) and not _may_be_of_former_cluster(saved, facts):
                 copy.unlink(missing_ok=True)
 
     def _list_other_clusters(self, current_id: str) -> list[Path]:
@@ -372,11 +371,22 @@ def _was_last_read_before_installation(former: FactSet, current: FactSet) -> boo
     """Return whether the `former` cluster was last read before the `current` one was installed; False if unknown."""
     last_read_at = former.namespaces.origin.observed_at
     # Only kube-system has the cluster's ID, and it's created when the cluster is installed.
-    # If it wasn't read, the oldest Deployment comes closest.
-    kube_system = [namespace for namespace in seen(current.namespaces) if namespace.cluster]
-    creation_times = (each.created_at for each in kube_system or seen(current.deployments))
-    installed_at = min(filter(None, creation_times), default=None)
+    kube_system = next((namespace for namespace in seen(current.namespaces) if namespace.cluster), None)
+    installed_at = kube_system.created_at if kube_system else None
     return bool(last_read_at and installed_at and last_read_at <= installed_at)
+
+
+def _may_be_of_former_cluster(saved: FactSet, current: FactSet) -> bool:
+    """Return whether the `current` cluster may have replaced the `saved` one, whose names the scan then still needs.
+
+    Without both IDs, that's so if all its nodes and Deployments were created after the saved workloads were read.
+    """
+    if cluster_of(saved) and cluster_of(current):
+        return is_other_cluster(saved, current)
+    last_read_at = saved.deployments.origin.observed_at
+    objects = (*seen(current.nodes), *seen(current.deployments))
+    creation_times = [each.created_at for each in objects if isinstance(each.created_at, datetime)]
+    return bool(has_own_workloads(saved) and last_read_at and creation_times and last_read_at < min(creation_times))
 
 
 def _carry_track_record(live: FactSet, file: Path) -> FactSet:
