@@ -7,6 +7,7 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.deploy.writers.collector import list_other_branches
+from kubefolio.cli.deploy.writers.data_repository import NEEDS_REMOTE
 from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.terminal.output import ResultLine
@@ -69,5 +70,5 @@ def _find_obstacle(way: str, settings: Settings, snapshot: str) -> str:
     if snapshot != ENCRYPTED_FILE:
         return "A collector only pushes an encrypted snapshot. Add --encrypt"
     if not find_repository().url.startswith(("https://", "http://")):
-        return "A collector needs the repository's web address. First run: git remote add origin https://…"
+        return NEEDS_REMOTE
     return ""

@@ -10,6 +10,7 @@ from kubefolio.config.mkdocs_yml import read_config
 
 DATA_TOKEN = "KUBEFOLIO_DATA_TOKEN"  # noqa: S105  # only its name
 """CI's secret that may read a private data repository."""
+NEEDS_REMOTE = "A collector needs the repository's web address. First run: git remote add origin https://…"
 
 
 def name_data_repository(site: SiteRepository) -> str:
