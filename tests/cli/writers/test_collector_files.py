@@ -247,15 +247,19 @@ def test_doctor_builds_as_strictly_as_the_pipeline_does(start):
         assert check_pages_build(load_settings(CONFIG)).level == "ok"
 
 
-def test_without_a_remote_a_collector_keeps_its_repository_and_the_owner_is_told_to_add_one(start):
+@pytest.mark.parametrize(
+    ("change", "remedy"),
+    [(["remove", "origin"], "git remote add origin"), (["set-url", "origin", "../copy"], "git remote set-url origin")],
+)
+def test_without_a_web_address_a_collector_keeps_its_repository(start, change, remedy):
     start()
     init("--deploy", "pages", "--collector")
     values = load(VALUES)
     values["collector"]["repository"] = values.pop("git")["repository"]  # as 1.9.0 wrote it
     VALUES.write_text(yaml.safe_dump(values))
-    git("remote", "remove", "origin")
-    assert "git remote add origin" in init("--deploy", "pages", "--move-collector", code=2)
+    git("remote", *change)
+    assert remedy in init("--deploy", "pages", "--move-collector", code=2)
     assert load(VALUES) == values
     said = init("--deploy", "pages")
-    assert "git remote add origin" in said
+    assert remedy in said
     assert "Set collector.repository" not in said

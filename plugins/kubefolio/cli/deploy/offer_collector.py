@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from kubefolio.cli.deploy.writers.collector import list_other_branches
-from kubefolio.cli.deploy.writers.data_repository import NEEDS_REMOTE
+from kubefolio.cli.deploy.writers.data_repository import explain_missing_address
 from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
 from kubefolio.cli.deploy.writers.repository import find_repository
 from kubefolio.cli.terminal.output import ResultLine
@@ -69,6 +69,4 @@ def _find_obstacle(way: str, settings: Settings, snapshot: str) -> str:
             return f"{find_values()} is for a collector of your own. To replace that one, first delete the file"
     if snapshot != ENCRYPTED_FILE:
         return "A collector only pushes an encrypted snapshot. Add --encrypt"
-    if not find_repository().url.startswith(("https://", "http://")):
-        return NEEDS_REMOTE
-    return ""
+    return explain_missing_address(find_repository())

@@ -42,7 +42,7 @@ def prepare_deploy(way: str, image: str, *, asks: bool) -> str:
     if Path(find_values()).exists():
         _refuse_other_values(way, image)
         return ""
-    if repository.url and not repository.url.startswith(("https://", "http://")):
+    if repository.url and not repository.has_web_address:
         step = "git remote set-url origin https://…"
         raise SettingsError(f"Your cluster can't clone {repository.url}. Name the repository's web address: {step}")
     return choose_registry(image, asks=asks)

@@ -8,7 +8,11 @@ from pathlib import Path
 import msgspec
 import yaml
 
-from kubefolio.cli.deploy.writers.data_repository import NEEDS_REMOTE, name_data_repository, read_data_repository
+from kubefolio.cli.deploy.writers.data_repository import (
+    explain_missing_address,
+    name_data_repository,
+    read_data_repository,
+)
 from kubefolio.cli.deploy.writers.layout import collector_release, find_values, has_collector
 from kubefolio.cli.deploy.writers.placement import Placement
 from kubefolio.cli.deploy.writers.record import RECORD, encode_record, read_record
@@ -55,8 +59,8 @@ def move_collector() -> None:
     if read_data_repository():
         return
     repository = find_repository()
-    if not repository.url:
-        raise SettingsError(NEEDS_REMOTE)
+    if obstacle := explain_missing_address(repository):
+        raise SettingsError(obstacle)
     urls: dict[tuple[str, ...], object] = {
         ("git", "repository"): repository.url,
         ("collector", "repository"): name_data_repository(repository),

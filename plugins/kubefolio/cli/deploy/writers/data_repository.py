@@ -10,7 +10,14 @@ from kubefolio.config.mkdocs_yml import read_config
 
 DATA_TOKEN = "KUBEFOLIO_DATA_TOKEN"  # noqa: S105  # only its name
 """CI's secret that may read a private data repository."""
-NEEDS_REMOTE = "A collector needs the repository's web address. First run: git remote add origin https://…"
+
+
+def explain_missing_address(site: SiteRepository) -> str:
+    """Return why a collector can't use the site's remote, and what to do; empty if it can."""
+    if site.has_web_address:
+        return ""
+    action = "set-url" if site.url else "add"
+    return f"A collector needs the repository's web address. First run: git remote {action} origin https://…"
 
 
 def name_data_repository(site: SiteRepository) -> str:

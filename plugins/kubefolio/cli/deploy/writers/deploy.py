@@ -194,7 +194,7 @@ def _follow_remote(written: dict[Path, bytes]) -> dict[Path, bytes]:
         with release():
             files += [Path(layout.find_application()), Path(layout.find_values())]
     url = _find_url(next(filter(None, map(layout.read_if_there, files[::2])), ""))
-    if not (url and repository.url.startswith("http")):
+    if not (url and repository.has_web_address):
         return {}
     lacks_suffix = repository.is_gitlab and f"{url}.git" == repository.url
     if not lacks_suffix and (_is_remote(url) or is_owners_url(url)):

@@ -35,6 +35,11 @@ class SiteRepository:
         return Path(*(".." for _ in Path(self.folder).parts))
 
     @property
+    def has_web_address(self) -> bool:
+        """Return whether a cluster can clone it: its remote is neither missing nor a folder or an alias of SSH."""
+        return self.url.startswith(("https://", "http://"))
+
+    @property
     def slug(self) -> str:
         """Return what tells the site from others in the repository; empty at its root."""
         return to_slug(self.folder)
