@@ -68,7 +68,7 @@ def test_an_upgrade_refreshes_untouched_files_and_names_the_others(site):
 
     assert "Updated Dockerfile, hooks/macro_errors.py, requirements.txt" in output
     assert (site / "Dockerfile").read_bytes() == current["Dockerfile"]
-    assert "image.yml: wasn't updated, because it has changes of yours" in output
+    assert "image.yml: wasn't updated, because you may have changed it" in output
     assert (site / ".github/workflows/image.yml").read_text().endswith("# mine\n")
     assert (site / "deploy/values.yaml").read_text().endswith("# mine\n")
     assert (site / "requirements.txt").read_text().endswith(".whl\nglightbox\n")
