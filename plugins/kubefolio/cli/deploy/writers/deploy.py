@@ -45,7 +45,7 @@ class Changes:
     added: list[str] = field(default_factory=list)
     refreshed: list[str] = field(default_factory=list)
     edited: list[str] = field(default_factory=list)
-    """Kept, because the owner changed them."""
+    """Kept, because they match no recorded version, so the owner may have changed them."""
     unrelated: list[str] = field(default_factory=list)
     """Kept, because they were there before kubefolio."""
     repository: str = ""

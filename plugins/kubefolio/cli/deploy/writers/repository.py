@@ -36,7 +36,7 @@ class SiteRepository:
 
     @property
     def has_web_address(self) -> bool:
-        """Return whether a cluster can clone it: its remote is neither missing nor a folder or an alias of SSH."""
+        """Return whether a cluster can clone it: it has a remote that isn't a folder or an SSH alias."""
         return self.url.startswith(("https://", "http://"))
 
     @property
