@@ -32,7 +32,7 @@ def invent_cluster(seed):
         tagged = {part: f"{image}:{random.randint(1, 9)}.{random.randint(0, 9)}.0" for part, image in images.items()}
         objects = release(name, random.choice(["apps", "cottage", name]), name, **tagged)
         objects[0]["status"]["readyReplicas"] = random.randint(0, 1)
-        releases.append(objects)
+        releases.append(sorted(objects, key=lambda each: each["metadata"]["name"]))  # as every source sorts them
     return read_releases(*releases)
 
 
