@@ -384,8 +384,8 @@ def _may_be_of_former_cluster(saved: FactSet, current: FactSet) -> bool:
     if cluster_of(saved) and cluster_of(current):
         return is_other_cluster(saved, current)
     last_read_at = saved.deployments.origin.observed_at
-    objects = (*seen(current.nodes), *seen(current.deployments))
-    creation_times = [each.created_at for each in objects if isinstance(each.created_at, datetime)]
+    creation_times = [node.created_at for node in seen(current.nodes) if isinstance(node.created_at, datetime)]
+    creation_times += [each.created_at for each in seen(current.deployments) if each.created_at]
     return bool(has_own_workloads(saved) and last_read_at and creation_times and last_read_at < min(creation_times))
 
 
